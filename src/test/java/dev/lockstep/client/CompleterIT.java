@@ -105,7 +105,7 @@ class CompleterIT {
         queue.pushAll(IntStream.range(0, JOBS).boxed().toList());
     }
 
-    /** The slot has run all jobs, although no ack has reached the server. */
+    /** Waits until the slot has run all jobs, although no ack has reached the server. */
     private void awaitAllCalls() {
         await().untilAsserted(() -> assertEquals(forEachJob("%d@1"), calls.stream().sorted().toList()));
     }

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs of an ordered partition. The test has the consumer's clock, so a job takes no time unless it says so. A consumer's first pop takes
+ * Tests runs of an ordered partition. The test controls the consumer's clock, so jobs take no time by default. A consumer's first pop takes
  * only job 0, and the jobs 1 to 5 are its first run.
  */
 @ArquillianTest

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The acks of a consumer's slots share calls, and nothing else shows it. Jobs are numbered from 0. */
+/** The acks of a consumer's slots share calls, without any other visible effect. Jobs are numbered from 0. */
 @ArquillianTest
 @RunAsClient
 class SharedAcksIT {
@@ -179,7 +179,7 @@ class SharedAcksIT {
             }
             return finishTogether();
         });
-        // a rejected shared step is followed by the rejection of the lost job's own
+        // after the shared step is rejected, the lost job sends its own step, which is rejected too
         pushRoundsUntil(() -> batchAcks
             ? responses.stream().anyMatch(answer -> answer.body().contains("expired lease") && answer.body().contains("\"success\":true"))
             : responses.stream().filter(answer -> answer.body().contains("rejected_ack")).count() > pushed / SLOTS);
@@ -188,7 +188,7 @@ class SharedAcksIT {
         assertEquals(List.of(), queue.deadLetters());
     }
 
-    /** After 502 the step is repeated with its key. After 500 each member sends its own. */
+    /** After 502 the step is repeated with its key. After 500 each member sends its own step. */
     @ParameterizedTest
     @ValueSource(ints = {502, 500})
     void aSharedStepWhoseResponseIsLostRepeatsNoJob(int status) throws IOException {

@@ -41,7 +41,7 @@ public final class ExampleBuild {
         return Maven.run(folder, arguments);
     }
 
-    /** The same for the example and the libraries that it needs, without their sources and Javadoc. */
+    /** Builds only the example and the libraries that it needs, without their sources and Javadoc. */
     public String verifyExample(String... options) throws IOException, InterruptedException {
         return verify(Stream.concat(Stream.of("-pl", "example", "-am", "-Dmaven.javadoc.skip=true", "-Dmaven.source.skip=true"),
             Stream.of(options)).toArray(String[]::new));

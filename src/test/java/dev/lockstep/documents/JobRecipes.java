@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 
-/** What the recipes for exports and unique jobs promise, in Spring and in the server. It creates the tables that the page shows. */
+/** Checks what the recipes for exports and unique jobs promise, in Spring and in the server. It creates the tables that the page shows. */
 public final class JobRecipes implements AutoCloseable {
     private final TestDatabase database = TestDatabase.ofTestServer();
 

@@ -67,7 +67,7 @@ public record MessageDrivenShop(Broker lockstep, Http applications, TestDatabase
             + " where c.body = 'plain'"), "the row and the message are of one transaction");
     }
 
-    /** The row is changed behind the cache, as it is by a commit whose answer is lost. */
+    /** Changes the row without updating the cache, as a commit with a lost answer does. */
     private void forgetsTheCacheOfALostCommit() {
         database.execute(Till.TABLE + "; insert into till values ('shop')");
         push("shop_coins", null, "shop", "red");

@@ -81,7 +81,7 @@ class SlowReceivesIT {
         assertEquals(List.of("0", "1", "2", "3"), received);
     }
 
-    /** The claim is that of a pop that waits in the server, and its commit outlasts the pop's timeout by almost five seconds. */
+    /** The server claims for a long poll, and that commit outlasts the poll's timeout by almost five seconds. */
     @Test
     void aConsumerThatStaysOpenKeepsTheOrder() throws Exception {
         Broker broker = new Broker(RelayedServer.server().http());

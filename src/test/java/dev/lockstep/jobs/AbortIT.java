@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Aborts beside leases, acks, limits and open transactions. The consumer suite shows what consumers see. */
+/** Tests how aborts interact with leases, acks, limits and open transactions. The consumer suite shows what consumers see. */
 @ArquillianTest
 @RunAsClient
 class AbortIT {

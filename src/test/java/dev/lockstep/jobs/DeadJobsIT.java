@@ -110,7 +110,7 @@ class DeadJobsIT {
         assertStatus("absent");
     }
 
-    /** The {@code status} and the state of the oldest message in a list, and then the state of each group in its details. */
+    /** Asserts the {@code status} and the state of the oldest message in a list, and then the state of each group in its details. */
     private void assertListed(String... expected) {
         JsonNode list = ok(http.get("/api/v1/messages?states=true&queue=" + jobs.queue()));
         int oldest = list.get("messages").size() - 1;

@@ -106,7 +106,7 @@ record AckRules(Reader reader) {
         return reader.owes(offset) && lease.equals(reader.open.get(offset).lease);
     }
 
-    /** The commit of a handler's result is lost. That is no failure of its message. */
+    /** The commit of a handler's result is lost. That does not count as a failure of its message. */
     void undo(long offset, Lease lease) {
         if (holds(offset, lease)) {
             reader.open.get(offset).lease = null;

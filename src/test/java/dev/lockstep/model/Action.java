@@ -72,7 +72,7 @@ enum Action {
         return compareTo(TIME) <= 0;
     }
 
-    /** Whether only histories with faulty commits have it, and all of those. */
+    /** Whether this action belongs to every history with faulty commits, and to no other. */
     boolean needsFaults() {
         return compareTo(PARKED_POP) >= 0;
     }

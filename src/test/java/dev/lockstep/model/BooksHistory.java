@@ -33,9 +33,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
- * A seeded history for the consumers that the model cannot drive call by call. In each round a commit of one consumer meets a fate, while
- * the others work too. Then each job must be booked once and in order, the caches must agree with the database, and no lease may be left.
- * Leases last longer than any wait of the test.
+ * A seeded history for the consumers that the model cannot drive call by call. In each round the relay delays or breaks one consumer's
+ * commit, while the others work too. Then each job must be booked once and in order, the caches must agree with the database, and no lease
+ * may be left. Leases last longer than any wait of the test.
  */
 final class BooksHistory {
     private static final int LONG_LEASE_SECONDS = 300;
@@ -45,7 +45,7 @@ final class BooksHistory {
         select q.name from lockstep.queue q join lockstep.partition p on p.queue_id = q.id where q.name = upper(q.name) and p.id in (
             select partition_id from lockstep.cursor where lease_id is not null union select partition_id from lockstep.open_message)""";
 
-    /** Each has a queue of its name. */
+    /** Each consumer reads a queue that is named after it. */
     enum Keeper {
         HANDLER(true), LIST_HANDLER(false), GROUPED_BEAN(true), BEAN(false), LISTENER(true), LIST_LISTENER(false);
 
@@ -71,7 +71,7 @@ final class BooksHistory {
     private final long seed;
     private final Dice dice;
     private final List<ServerProcess> running;
-    /** How many jobs each has got. */
+    /** The number of jobs that were pushed to each line. */
     private final Map<Line, Integer> jobs = new LinkedHashMap<>();
     private final List<String> log = new ArrayList<>();
     private CompletableFuture<Void> pushing;
@@ -101,7 +101,7 @@ final class BooksHistory {
         ok(FaultyWire.repeat(dice.among(running).http(), "POST", path, body, Map.of("Idempotency-Key", UUID.randomUUID().toString())));
     }
 
-    /** In six passes, also of successive seeds, each consumer meets each fate. */
+    /** Six passes give each consumer each fate. The passes may be spread over successive seeds. */
     void run(int passes) {
         explaining(() -> LongStream.range(seed * passes, (seed + 1) * passes).forEach(pass -> Stream.of(Keeper.values())
             .forEach(keeper -> round(keeper, Fate.values()[Math.floorMod(pass + keeper.ordinal(), Fate.values().length)]))));
@@ -151,7 +151,7 @@ final class BooksHistory {
         });
     }
 
-    /** In a thread of its own, because the fate of a job may hold up the answer. */
+    /** Pushes in a separate thread, because a job's delayed commit may block the response. */
     private void push(Keeper surely) {
         List<Map<String, Object>> items = new ArrayList<>();
         jobs.replaceAll((line, before) -> {

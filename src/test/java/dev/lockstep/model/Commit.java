@@ -3,10 +3,10 @@ package dev.lockstep.model;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** The kinds of commits that a history aims at, known by the text of their transactions. */
+/** The kinds of commits that a history aims at, recognized by the text of their transactions. */
 enum Commit implements Predicate<String> {
     APPEND("insert into lockstep\\.(message|delayed_message|intake)\\b|lockstep\\.append_message"),
-    /** Of a pop, which reads the payloads of a history's messages. */
+    /** The commit of a pop, whose transaction reads the payloads of a history's messages. */
     CLAIM(Commit.DELIVERY, "\"number\":"),
     SETTLEMENT(Commit.DELIVERY),
     OPTIONS("update lockstep\\.queue\\b"),

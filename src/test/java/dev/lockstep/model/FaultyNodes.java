@@ -53,12 +53,12 @@ final class FaultyNodes implements AutoCloseable {
         ServedQueue.await(() -> node.http().get(Books.PATH).status() == 200);
     }
 
-    /** Any number names one. */
+    /** Returns a node. The number wraps around, so any value is valid. */
     ServerProcess get(long number) {
         return all.get(Math.floorMod(number, all.size()));
     }
 
-    /** Until both pools have noticed their broken connections. */
+    /** Waits until both pools have noticed their broken connections. */
     void awaitDatabase() {
         all.forEach(node -> ServedQueue.await(() -> node.http().get(Wire.API + "resources/queues/none").status() == 404));
     }
@@ -71,7 +71,7 @@ final class FaultyNodes implements AutoCloseable {
         struck.computeIfAbsent(commit, any -> new EnumMap<>(Fate.class)).merge(fate, 1, Integer::sum);
     }
 
-    /** The fates that each kind of commit has met. */
+    /** Counts how often each kind of commit got each fate. */
     Map<String, Map<Fate, Integer>> counts() {
         return struck;
     }

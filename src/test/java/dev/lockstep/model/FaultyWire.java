@@ -19,17 +19,18 @@ import java.util.function.Predicate;
 
 /**
  * Sends each call to one of two nodes, and gives some commits a {@link Mishap}. It reacts as docs/errors.md tells a client to, so the
- * model learns what must have happened: an error code means that nothing is written, and a key that the call is applied once.
+ * model learns what must have happened: an error code means that nothing is written, and an idempotency key means that the call is applied
+ * once.
  */
 final class FaultyWire extends Wire {
-    /** How many commits meet a mishap: of the calls that most steps make, and of the rarer kinds. */
+    /** The percentage of commits that get a mishap, for common and for rare kinds of calls. */
     private static final int PERCENT_OF_COMMON = 30;
     private static final int PERCENT_OF_RARE = 80;
 
     private final FaultyNodes nodes;
     private final long seed;
     private History history;
-    /** Not those of the history, whose draws must not depend on what the server does. */
+    /** These dice are separate from the history's, whose draws must not depend on what the server does. */
     private Dice dice;
     private volatile int spared = 1;
     /** Whether the step has written nothing yet, so that it can be given up. */
@@ -109,7 +110,7 @@ final class FaultyWire extends Wire {
         return spared == 0 && dice.percent(percent) ? Optional.of(Mishap.draw(dice)) : Optional.empty();
     }
 
-    /** The relay could not tell the commits of a call from those of a consumer that runs beside it. */
+    /** Draws no mishap while a consumer runs, because the relay could not distinguish its commits from those of the call. */
     private Optional<Mishap> mishapOfCall(boolean isCommon) {
         return history == null || history.consumerRuns ? Optional.empty() : mishap(isCommon ? PERCENT_OF_COMMON : PERCENT_OF_RARE);
     }
@@ -177,7 +178,7 @@ final class FaultyWire extends Wire {
                 return response.get();
             }
             if (hasKey && fate.commits()) {
-                // perhaps before the first commit has landed
+                // the retry may arrive before the first commit has reached the database
                 return repeat(call.to(anyNode()));
             }
         } finally {
@@ -191,7 +192,7 @@ final class FaultyWire extends Wire {
             : repeatRefused(call.to(anyNode()));
     }
 
-    /** These calls need not name their queue, and no job writes what they do. */
+    /** Matches settlements by their kind alone: these calls need not name their queue, and no periodic job makes the same writes. */
     private static Predicate<String> byIds(Route route) {
         return transaction -> route.commit == Commit.SETTLEMENT && route.commit.test(transaction);
     }
@@ -230,7 +231,7 @@ final class FaultyWire extends Wire {
         return new Pop(response.get(), mishap.filter(any -> claim.isCaught()));
     }
 
-    /** Empty if the outcome is unknown to the client. If it leaves, it resets its connection while the commit waits. */
+    /** Returns empty if the client does not learn the outcome. A client that leaves resets its connection while the commit waits. */
     private Optional<Response> attempt(Call call, AimedCommit aimed, Mishap mishap, boolean leaves, Runnable meanwhile) {
         Response response;
         if (leaves) {
@@ -266,7 +267,7 @@ final class FaultyWire extends Wire {
         return repeat(call.node().http(), call.method(), call.path(), call.body(), call.headers());
     }
 
-    /** Until a call with a key is answered. */
+    /** Repeats a call with an idempotency key until it gets a definite answer. */
     static Response repeat(Http http, String method, String path, Object body, Map<String, String> key) {
         return ServedQueue.await(() -> http.send(method, API + path, body, key),
             response -> !isRefusal(response) && !hasCode(response, "outcome_unknown"));

@@ -25,7 +25,7 @@ final class HandlerRun {
 
     private final History history;
     private final String group;
-    /** The next one; empty if there is none. */
+    /** The handler's next call; empty if there is none. */
     private JsonNode call;
     private boolean runs;
     private boolean hasGivenBack;
@@ -118,7 +118,7 @@ final class HandlerRun {
         return call;
     }
 
-    /** The work is gone with its commit, and the message comes again. */
+    /** Loses the commit of the handler's work, so that the message is redelivered. */
     private JsonNode loseWork(Got got, Lease lease, Optional<Mishap> mishap, boolean isLast) {
         hasGivenBack = true;
         history.tell(model -> model.reader(group, got.partition()).acks.undo(got.offset(), lease));

@@ -115,7 +115,7 @@ final class History {
         queue.wire.step(this, this::drain);
     }
 
-    /** 0 before the first and after the last. */
+    /** Returns the number of the current step, or 0 before the first step and after the last. */
     int step() {
         return step;
     }

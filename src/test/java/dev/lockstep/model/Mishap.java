@@ -9,7 +9,9 @@ import java.time.Duration;
  * @param hold how long the commit, its answer or the new connections wait
  */
 record Mishap(Fate fate, Duration hold) {
-    /** Mostly brief. The longer ones outlast the timeout of a parked pop, and then the time that its claim gets beyond that. */
+    /**
+     * Most delays are brief. Longer ones outlast the timeout of a long poll, and the longest also outlast the grace period of its claim.
+     */
     static Mishap draw(Dice dice) {
         long millis = dice.percent(85) ? dice.of(10, 10, 50, 400) : dice.of(1200, 1200, 1200, 4500);
         return new Mishap(dice.of(Fate.values()), Duration.ofMillis(millis));

@@ -28,7 +28,7 @@ final class PopCall {
         return this;
     }
 
-    /** @param path behind that of the queue */
+    /** @param path the part of the path after the queue's name */
     JsonNode get(String path, Map<String, Object> query) {
         return send("GET", "pop/queue/" + history.queue.name + path + ServedQueue.query(query), null);
     }
@@ -37,7 +37,7 @@ final class PopCall {
         return send("POST", path, body);
     }
 
-    /** Whether the pop went on waiting after a faulty claim, whose messages may not have been released by the next one. */
+    /** Whether the pop went on waiting after a faulty claim, whose messages may not have been released before its next claim. */
     boolean hasOvertaken() {
         return hasOvertaken;
     }

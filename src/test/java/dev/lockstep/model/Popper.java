@@ -88,7 +88,7 @@ final class Popper {
         tellOfAll(receive(group, answer, autoAck ? null : 30L, "the parked pop"), group, !call.hasOvertaken());
     }
 
-    /** It may get nothing where a pop would go on behind messages that are not for the group. */
+    /** A step's pop may return nothing where an ordinary pop would skip the messages that are not for the group. */
     void popInStep() {
         List<Reader> busy = history.model().readers().filter(reader -> reader.pops.hasWork()).toList();
         Reader any = history.dice.among(busy.isEmpty() ? history.model().readers().toList() : busy);

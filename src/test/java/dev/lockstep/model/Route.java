@@ -24,12 +24,12 @@ enum Route {
     DELETE_LETTER("POST dlq/delete", Commit.LETTER, Recovery.NONE, "{}"),
     REPLAY("POST dlq/.*/replay", Commit.LETTER, Recovery.NONE, "");
 
-    /** With an {@code Idempotency-Key}, as it is, or not at all. */
+    /** A client retries with an {@code Idempotency-Key}, repeats the call unchanged, or does not retry. */
     enum Recovery { KEY, REPEAT, NONE }
 
     final Commit commit;
     final Recovery recovery;
-    /** What follows from the commit alone, in the form of an answer. Empty if the model needs more. */
+    /** The response that the model can assume if the call has committed. Empty if it needs the real response. */
     final Optional<String> implied;
     private final String pattern;
 

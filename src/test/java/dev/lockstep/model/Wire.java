@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** How a history reaches the server. On this one nothing goes wrong; {@link FaultyWire} is the other. */
+/** Connects a history to the server without faults. {@link FaultyWire} adds them. */
 class Wire {
     static final String API = "/api/v1/";
 
@@ -27,7 +27,7 @@ class Wire {
             withRights);
     }
 
-    /** Paths begin behind {@link #API}. */
+    /** The path is relative to {@link #API}. */
     Response send(String method, String path, Object body) {
         if (withRights) {
             Neighbour.attempt(method, API + path, body);
@@ -54,7 +54,7 @@ class Wire {
         action.run();
     }
 
-    /** Runs code whose calls meet no fault. */
+    /** Runs the code without injecting faults into its calls. */
     void sparing(Runnable code) {
         code.run();
     }
@@ -64,7 +64,7 @@ class Wire {
         return Optional.empty();
     }
 
-    /** Runs the code, and returns whether such a commit has come meanwhile and met the mishap. */
+    /** Runs the code, and returns whether the mishap hit a matching commit meanwhile. */
     boolean strike(String what, Optional<Mishap> mishap, Predicate<String> commit, Runnable code) {
         code.run();
         return false;
@@ -82,7 +82,7 @@ class Wire {
 
     /**
      * @param response empty if the client has left, or has got {@code outcome_unknown}
-     * @param mishap that of its claim
+     * @param mishap what happened to the commit of its claim
      */
     record Pop(Optional<Response> response, Optional<Mishap> mishap) {
     }

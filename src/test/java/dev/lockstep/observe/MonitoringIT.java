@@ -81,7 +81,7 @@ class MonitoringIT {
         }
     }
 
-    /** Before any queue exists. */
+    /** Runs before any queue exists. */
     @Test
     @Order(0)
     void aHealthyNodeHasTheMetricOfEachRuleAndRaisesNoAlert(@TempDir Path folder) throws IOException {
@@ -328,7 +328,7 @@ class MonitoringIT {
         assertEquals(0, scrape().value("lockstep_backlog_messages" + labels));
     }
 
-    /** Pushes messages so many seconds ago to a queue that the group {@code g} reads, and returns its name. */
+    /** Creates a queue for the group {@code g}, with messages of the given ages in seconds. Returns its name. */
     private static String heldBy(String option, int seconds, int... ages) throws SQLException {
         String queue = Broker.unique("held");
         broker.http().post("/api/v1/configure", Map.of("queue", queue, "options", Map.of(option, seconds)));
@@ -608,7 +608,7 @@ class MonitoringIT {
     void isLiveAndShowsMetricsButIsNotReadyWithoutADatabase(@TempDir Path folder) throws IOException {
         server.postgres().close();
 
-        // before any call that could tell the node
+        // check the metric before any call can reveal the outage to the node
         await(() -> scrape().series().getOrDefault("lockstep_database_up", 1.0) == 0);
         Scrape lost = scrape();
         await(() -> server.management().get("/health/ready").status() == 503);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A lease whose commit was not answered is released, however late that commit lands. */
+/** A lease whose commit was not answered is released, however late that commit reaches the database. */
 class LostLeasesIT {
     enum Call {
         POP(queue -> queue.broker.pop(queue.name, "")),

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The commit of a claim for a pop that waits is not answered. */
+/** The commit of a long poll's claim gets no answer. */
 class ParkedClaimsIT {
     @ParameterizedTest
     @CsvSource({"true, ANSWER_LOST, 1", "false, ANSWER_LOST, 1", "true, LANDS_AFTER_BREAK, 1000", "true, LOST, 1"})

@@ -20,7 +20,7 @@ import org.awaitility.Awaitility;
 final class RelayedQueue {
     final Broker broker = new Broker(RelayedServer.server().http());
     final String name = Broker.unique("relayed");
-    /** The payload of the message whose claim is aimed at. */
+    /** The relay recognizes the message's claim by this payload. */
     final String payload = Broker.unique("payload");
 
     RelayedQueue(boolean isOrdered) {

@@ -14,9 +14,9 @@ import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** Scans that a slow database has held up do not put the next one off. */
+/** A scan that a slow database has delayed does not postpone the next scan. */
 class SlowSpellIT {
-    /** Twenty times as long is more than the pop waits. */
+    /** A pause of twenty times this duration would outlast the pop. */
     private static final Duration SLOW = Duration.ofSeconds(2);
 
     @Test

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/** The queue of one seed, with its options and groups. Each call goes to a node that is drawn too. */
+/** The queue of one seed, with its options and groups. Each call goes to a random node. */
 final class DrawnQueue {
     final String name;
     final int partitions;

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * A consumer group, and how it consumes.
  *
- * @param slots on each of its nodes
+ * @param slots the concurrency on each of its nodes
  */
 record Group(String queue, String name, Kind kind, boolean isFiltered, List<Integer> nodes, int slots, Ledger ledger) {
     enum Kind {

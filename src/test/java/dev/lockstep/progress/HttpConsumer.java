@@ -35,7 +35,7 @@ final class HttpConsumer {
         this.database = database;
     }
 
-    /** Returns what stops the consumer, and throws its failure if it had one. */
+    /** Returns an action that stops the consumer, and throws the consumer's failure if it had one. */
     Runnable start() {
         CompletableFuture<Void> running = CompletableFuture.runAsync(this::run, task -> new Thread(task).start());
         return () -> {

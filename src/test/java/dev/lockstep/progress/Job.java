@@ -18,7 +18,7 @@ final class Job {
     long delayMillis;
     long ttlMillis;
     boolean matchesFilter = true;
-    /** Of the first delivery to each group. Later deliveries complete the job. */
+    /** The outcome of the first delivery to each group. Later deliveries complete the job. */
     Outcome firstOutcome = Outcome.COMPLETE;
     /** A group gives the job back until it has finished this other job. */
     Optional<Job> awaited = Optional.empty();

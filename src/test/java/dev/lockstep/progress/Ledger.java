@@ -30,7 +30,7 @@ final class Ledger {
         }
     }
 
-    /** A rule that is broken, unless the machine is only slow. It stays equal for as long as the same wait lasts. */
+    /** A rule that seems broken, although the machine may only be slow. Suspicions about the same wait are equal. */
     record Suspicion(String rule, long since) {
     }
 
@@ -72,7 +72,7 @@ final class Ledger {
         Outcome outcome;
         synchronized (this) {
             if (!entries.containsKey(id)) {
-                // the queue of the beans has outlived an earlier seed
+                // an earlier seed has left this job in the beans' queue
                 return Outcome.COMPLETE;
             }
             job = entries.get(id).job;

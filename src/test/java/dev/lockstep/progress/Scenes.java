@@ -124,7 +124,7 @@ final class Scenes {
     private void throttledCustomer() {
         Removal removal = queue.oneOf(Removal.values());
         history.add("a throttled customer, and a " + removal);
-        // what an earlier scene has left must not meet the new rate
+        // the new rate limit must not count jobs that an earlier scene has left
         queue.purge();
         queue.configure(Map.of("limitKey", "/customer", "rateLimit", 1, "rateInterval", 3600, "sharedLimits", false));
         queue.push(List.of(queue.job("greedy", "first")));

@@ -13,8 +13,8 @@ import java.util.function.Predicate;
 import org.awaitility.Awaitility;
 
 /**
- * Waits for deliveries, and fails if they stall. A slow machine is no stall: after a few seconds without progress, the watch sends jobs
- * through a new queue on the same nodes, one after the other. It fails only if the wait outlasts all of them.
+ * Waits for deliveries, and fails if they stall. A slow machine does not count as a stall: after a few seconds without progress, the watch
+ * sends jobs through a new queue on the same nodes, one after the other. It fails only if the wait outlasts all of them.
  */
 final class Watch {
     private static final Duration PATIENCE = Duration.ofSeconds(4);

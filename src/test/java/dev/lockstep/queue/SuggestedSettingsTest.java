@@ -16,7 +16,7 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The files for Compose and Kubernetes delete nothing, until an operator takes the comment signs from their settings. */
+/** The files for Compose and Kubernetes delete nothing, until an operator uncomments their settings. */
 class SuggestedSettingsTest {
     @ParameterizedTest
     @ValueSource(strings = {"compose.yaml", "kubernetes.yaml"})

@@ -48,7 +48,7 @@ enum Release {
         return values()[values().length - 1];
     }
 
-    /** Those whose own libraries are tested: the oldest and the latest, and with {@code -Prelease} all. */
+    /** The releases whose own libraries are tested: the oldest and the latest, and with {@code -Prelease} all. */
     static List<Release> tested() {
         return "release".equals(System.getProperty("test.excluded")) ? List.of(values()[0], latest()) : List.of(values());
     }

@@ -61,7 +61,7 @@ final class ReleasedListeners {
         return new ReleasedListeners(jdkWithVirtualThreads(), Release.V1_3_0.upgradedClassPath(Release.LISTENERS), ALL_JOBS);
     }
 
-    /** That release cancelled no SQL of a regular listener, and committed at an {@code InterruptedException}. */
+    /** Release 1.3.0 cancelled no SQL of a regular listener, and committed at an {@code InterruptedException}. */
     static ReleasedListeners onTheirOwnLibraries() throws IOException, InterruptedException {
         return new ReleasedListeners(Optional.empty(), Release.V1_3_0.classPath(Release.LISTENERS),
             List.of("export-sleep", "import-sleep", "payment-sleep", "upload-sleep"));

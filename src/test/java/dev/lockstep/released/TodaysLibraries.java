@@ -18,7 +18,7 @@ final class TodaysLibraries {
     private TodaysLibraries() {
     }
 
-    /** It lacks the application's own classes. */
+    /** The class path does not include the application's own classes. */
     static String classPath(String application) throws IOException, InterruptedException {
         Path folder = SharedFolder.filled("todays-libraries", TodaysLibraries::resolve);
         return Stream.of(Files.readString(folder.resolve(application).resolve("target/class-path")).strip().split(File.pathSeparator))

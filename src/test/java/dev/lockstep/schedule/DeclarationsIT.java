@@ -24,7 +24,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Instances that crash, or start at the same time. Time passes by moving the stored leases back. */
+/** Instances that crash, or start at the same time. The test simulates time by moving the stored leases back. */
 @ArquillianTest
 @RunAsClient
 class DeclarationsIT {

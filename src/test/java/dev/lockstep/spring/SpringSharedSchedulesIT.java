@@ -57,7 +57,7 @@ class SpringSharedSchedulesIT extends OnSharedServer {
         return application(name, queue, seconds).start(Cleanup.class);
     }
 
-    /** Each is the name, the queue and the interval of a schedule. */
+    /** Each argument has the name, the queue and the interval of a schedule. */
     private void assertStored(String... schedules) {
         assertEquals(List.of(schedules), database.texts("select replace(concat_ws(' ', name, queue_name, every_seconds,"
             + " case when paused then 'paused' end), ?, '') from lockstep.schedule where starts_with(name, ?) order by name",

@@ -15,9 +15,9 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 /** An application with message-driven beans, and the resource adapter that it needs on Lockstep's own server. */
 public final class BeanDeployment {
     private static final String ADAPTER = "lockstep-jms.rar";
-    /** Without a messaging subsystem, a deployment has to ask for that API. */
+    /** Without a messaging subsystem, a deployment has to ask for the API of Jakarta Messaging. */
     private static final String MANIFEST = "Manifest-Version: 1.0\nDependencies: deployment.lockstep.war, jakarta.jms.api\n";
-    /** What the installer writes into the configuration of a stock WildFly, which takes several times as long to start. */
+    /** Configures the adapter as the installer does on a stock WildFly. That server would take several times as long to start. */
     private static final String ACTIVATION = """
         <ironjacamar xmlns="http://www.ironjacamar.org/doc/schema">
           <transaction-support>NoTransaction</transaction-support>

@@ -3,9 +3,9 @@ package dev.lockstep.testing;
 /** Lets a commit fail on any server, without a relay. PostgreSQL rolls back. */
 public enum FailingCommit {
     NONE("null"),
-    /** It answers with an error. */
+    /** PostgreSQL answers with an error. */
     REFUSE("raise exception 'refused' using errcode = '23514'"),
-    /** It closes the connection. */
+    /** PostgreSQL closes the connection. */
     BREAK("perform pg_terminate_backend(pg_backend_pid()), pg_sleep(10)");
 
     private final String action;
@@ -14,7 +14,7 @@ public enum FailingCommit {
         this.action = action;
     }
 
-    /** For the next commit that updates the row with this {@code name}. */
+    /** Applies this failure to the next commit that updates the row with this {@code name}. */
     public void once(TestDatabase database, String table, String name) {
         database.execute("""
             create sequence %1$s;

@@ -13,7 +13,9 @@ public final class Quiet {
 
     private Quiet() {}
 
-    /** Waits until the queue's pushes in SQL and detours are appended, its handlers rest, and the observers of all these have returned. */
+    /**
+     * Waits until the queue's pushes in SQL and detours are appended, its handlers are idle, and the observers of all these have returned.
+     */
     public static void await(String queue) {
         SqlSession.awaitMoved(TestDatabase.ofTestServer(), queue);
         // the run that has moved the last row may still be calling its observers

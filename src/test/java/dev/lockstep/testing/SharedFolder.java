@@ -9,7 +9,7 @@ import java.nio.file.StandardOpenOption;
 
 /** A folder of {@code target} that is filled once in each build, by the first fork that needs it. */
 public final class SharedFolder {
-    /** Finds in the folder what an earlier build has left. */
+    /** Fills the folder, which may still contain files from an earlier build. */
     public interface Filler {
         void fill(Path folder) throws IOException, InterruptedException;
     }

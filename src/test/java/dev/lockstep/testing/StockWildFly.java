@@ -21,12 +21,12 @@ public final class StockWildFly implements AutoCloseable {
     private final int applicationsPort = FreePorts.next();
     private final ServerProcess server;
 
-    /** The newest supported one. */
+    /** Uses the newest supported WildFly. */
     public StockWildFly() {
         this(WildFlyDownload.NEWEST.home(), "stock-wildfly");
     }
 
-    /** The one that is unpacked in this folder. */
+    /** Uses the WildFly that is unpacked in this folder. */
     public StockWildFly(Path unpacked, String name) {
         server = ServerProcess.distributed(unpacked, name, applicationsPort).withArtemis().withOwnPostgres();
     }

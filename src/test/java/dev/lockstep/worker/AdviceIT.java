@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The server warns of defaults that surprise. It checks in order, so its last warning shows that it has nothing to say of the others. */
+/** The server warns of surprising defaults. It runs its checks in order, so the last warning shows that all earlier checks have run. */
 @ArquillianTest
 class AdviceIT {
     private final Logger log = Logger.getLogger("dev.lockstep.platform.job.AdviceJob");

@@ -84,7 +84,7 @@ class UndoneWorkIT {
         assertTaken(times, observed);
     }
 
-    /** The other account is changed behind the cache, so the application sees its new balance only after an eviction. */
+    /** The other account is changed directly in the database, so the application sees its new balance only after an eviction. */
     @ParameterizedTest
     @CsvSource({"BREAK, completed, 50", "REFUSE, completed, 100", "NONE, throw completed, 100"})
     void onlyACommitWithoutAnAnswerEmptiesTheCache(FailingCommit failure, String endings, String seen) {

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whose turn it is in a work queue with many retries, many expired leases or a deep backlog. */
+/** Tests the order of delivery in a work queue with many retries, many expired leases or a deep backlog. */
 @ArquillianTest
 @RunAsClient
 class BadDayIT {
@@ -148,7 +148,7 @@ class BadDayIT {
         }
     }
 
-    /** If each then took the cursor alone, they would keep it from all later batches. */
+    /** If each failed ack locked the cursor in its own transaction, they would block all later batches. */
     @ParameterizedTest
     @ValueSource(strings = {"/api/v1/ack", "/api/v1/transaction"})
     void failuresStayTogetherWhileASlowPopHasTheCursor(String route) throws Exception {
@@ -164,7 +164,7 @@ class BadDayIT {
         }
     }
 
-    /** Keeps the cursor until a batch has waited 200 ms for it. The database takes that time, so a slow JVM cannot stretch it. */
+    /** Keeps the cursor until a batch has waited 200 ms for it. The database measures that time, so a slow JVM cannot stretch it. */
     private void popSlowly(long partition) {
         database.execute("""
             do $pop$ begin
@@ -349,7 +349,7 @@ class BadDayIT {
         }
     }
 
-    /** The payload of each job is its priority: 1, 4 and 7 by turns. */
+    /** The payload of each job is its priority: 1, 4 and 7 in rotation. */
     private void pushRanked(int jobs) {
         for (int first = 0; first < jobs; first += 6000) {
             assertEquals(201, broker.push(IntStream.range(0, 6000).map(i -> 1 + i % 3 * 3)

@@ -5,7 +5,7 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
-/** It has no version, so a wrong balance in the cache becomes one in the database. */
+/** This entity has no version, so a wrong balance in the cache gets written to the database. */
 @Entity
 @Cacheable
 @Table(name = "account", schema = "public")

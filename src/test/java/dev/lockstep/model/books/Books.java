@@ -26,7 +26,7 @@ public class Books {
         entities.createNativeQuery(BOOK).setParameter(1, job).setHint("org.hibernate.query.native.spaces", "booking").executeUpdate();
     }
 
-    /** Only for ordered partitions, whose jobs do not run at once. */
+    /** Only for ordered partitions, whose jobs do not run concurrently. */
     public void bookAndDebit(String job) {
         book(job);
         entities.find(Account.class, account(job.split(" ")[0], System.getenv("LOCKSTEP_PORT"))).balance--;

@@ -45,7 +45,7 @@ class WildFlyPreviewBeforeRelease {
         wildFly.close();
     }
 
-    /** It has the API and the extension without lockstep.war, as applications on Payara can. */
+    /** The application has the API and the extension without lockstep.war, as applications on Payara can. */
     @Test
     @Order(1)
     void anApplicationThatInjectsLockstepDeploysWithoutItAndCommitsNoHalfStep() {

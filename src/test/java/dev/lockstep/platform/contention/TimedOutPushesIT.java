@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A push that its client has given up is not overtaken by the next one, while the commit of another call is slow. */
+/** While another call's commit is slow, a push does not overtake an earlier one whose client has timed out. */
 class TimedOutPushesIT {
     private static final long TIMEOUT_MILLIS = 1000;
 
@@ -31,7 +31,7 @@ class TimedOutPushesIT {
     private final String queue = Broker.unique("timed-out");
     private final List<CompletableFuture<Response>> sent = new ArrayList<>();
 
-    /** Of two locks, that of the partition {@code early} is taken first. */
+    /** Creates the partition {@code early} first, so that calls lock it before the others. */
     @BeforeEach
     void createPartitions() {
         Stream.of("early", "p", "q", "other").forEach(partition -> broker.push(queue, partition, null, 0));
@@ -69,7 +69,7 @@ class TimedOutPushesIT {
             join lockstep.queue q on q.id = p.queue_id where q.name = ? and p.name = 'p'""", queue) - 1, "commits after the first");
     }
 
-    /** More calls than may wait for locks. */
+    /** The burst has more calls than are allowed to wait for locks. */
     @Test
     void aBurstBehindAPushThatWasGivenUpIsNotRefused() {
         try (AimedCommit commit = slowCommit("push other")) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The calls of a work queue and its retention read as many rows beside 40,000 jobs in trouble as beside 16,000. */
+/** Calls and retention of a work queue read no more rows with 40,000 troubled jobs than with 16,000. */
 interface BadDays {
     int FEW = 16_000;
     int MORE = 40_000;
@@ -43,7 +43,7 @@ interface BadDays {
         JOBS_ARE_DEAD("", "");
 
         private final String priority;
-        /** Their lease_id, due_at, attempts, failures and after_delay. */
+        /** The open messages' lease_id, due_at, attempts, failures and after_delay. */
         private final String open;
 
         Day(String priority, String open) {
@@ -74,7 +74,7 @@ interface BadDays {
         assertSame(rowsOfCalls(day, FEW, limit, filter), rowsOfCalls(day, MORE, limit, filter));
     }
 
-    /** It holds the lock of the partition, for which pushes wait. */
+    /** Retention holds the lock of the partition, for which pushes wait. */
     @ParameterizedTest
     @EnumSource(names = {"RETRIES_WAIT", "JOBS_ARE_LEASED", "LEASES_HAVE_EXPIRED"})
     default void retentionReadsFewOfTheOpenMessages(Day day) {
@@ -172,7 +172,7 @@ interface BadDays {
         }
     }
 
-    /** A job judges the whole backlog of a filtered group once, for its lag. That must not count as the work of calls. */
+    /** A periodic job evaluates the whole backlog of a filtered group once, for its lag. That must not count as the work of calls. */
     private void awaitVerdicts(String queue, int jobs) {
         assertEquals(201, broker().push(queue, null, null, 1).status());
         runUntil("filter-matches", () -> database().number(
@@ -191,7 +191,7 @@ interface BadDays {
         return Broker.messages(broker().pop(queue, "consumerGroup=g&subscriptionMode=all&batch=" + batch + filter));
     }
 
-    /** A work queue whose group {@code g} has settled the message 0. The day has happened to so many more. */
+    /** Creates a work queue whose group {@code g} has settled message 0. It has {@code jobs} more, in the state that the day describes. */
     private String queueOn(Day day, int jobs, Map<String, Object> options, String filter) {
         String queue = Broker.unique("bad-day");
         configure(queue, Map.of("ordered", false));

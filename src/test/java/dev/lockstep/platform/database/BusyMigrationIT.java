@@ -89,7 +89,7 @@ class BusyMigrationIT {
         }
     }
 
-    /** The job's one check for deadlocks may come at any moment, so the migration must not wait for a job that waits for it. */
+    /** PostgreSQL may check the job for a deadlock at any moment, so the migration must not wait for a job that waits for it. */
     @Test
     void givesWayToJobsThatTakeTheTablesInTheOtherOrder() {
         ReleasedData.load(8, database);

@@ -14,7 +14,7 @@ record Format7Clients(Broker broker) {
             assertEquals("dead", state(queue, "kept"));
             assertEquals("absent", state(queue, "cancelled"));
             assertEquals("waiting", state(queue, "behind"));
-            // format 7 kept no trace of a failure beside its dead letter
+            // format 7 kept no trace of a failure apart from its dead letter
             assertEquals(format == 7 ? "settled" : "dead", state(queue, "deleted"));
             assertEquals("waiting", state(queue, "replayed"));
             failAndReplayTheCopy(queue);

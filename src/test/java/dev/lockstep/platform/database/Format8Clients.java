@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.lockstep.testing.Broker;
 import java.util.List;
 
-/** What clients find of the calls of {@code data-formats/write-format-8.sh}. */
+/** Checks what clients see of the data from {@code data-formats/write-format-8.sh}. */
 record Format8Clients(Broker broker) {
     void goOn() {
         assertEquals(List.of(), labels());

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.lockstep.testing.Broker;
 import java.util.List;
 
-/** What clients find of the calls of {@code data-formats/write-format-9.sh}. */
+/** Checks what clients see of the data from {@code data-formats/write-format-9.sh}. */
 record Format9Clients(Broker broker) {
     void goOn() {
         assertEquals(List.of("returned", "fresh-1", "fresh-2", "retry-2", "fresh-3"),

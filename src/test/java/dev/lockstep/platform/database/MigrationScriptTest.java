@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
-/** A script that took a lock unannounced would wait for it while it holds the tables of all pending scripts. */
+/** Scripts must declare their locks. Otherwise a script would wait for one while it holds the tables of all pending scripts. */
 @NullMarked
 class MigrationScriptTest {
     private static final Pattern LOCKING =

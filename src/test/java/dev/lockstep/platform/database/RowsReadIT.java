@@ -76,7 +76,7 @@ class RowsReadIT implements WhatLiesAround, JobsAmongMany, BadDays {
         }
     }
 
-    /** What the jobs read would count too. A test runs or resumes the job that it measures. */
+    /** The rows that periodic jobs read would count too. A test runs or resumes the job that it measures. */
     @BeforeEach
     void pauseJobs() {
         jobs.pauseAll();

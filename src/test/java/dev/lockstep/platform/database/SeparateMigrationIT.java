@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
-/** The work of {@code lockstep migrate}, and what a node that does not migrate says of the result. */
+/** Tests {@code lockstep migrate}, and how a node that does not migrate checks the result. */
 @NullMarked
 class SeparateMigrationIT {
     private static final Schema SCHEMA = new Schema("lockstep");

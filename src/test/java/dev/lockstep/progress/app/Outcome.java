@@ -3,7 +3,7 @@ package dev.lockstep.progress.app;
 import dev.lockstep.worker.spi.HandlerResult;
 import java.time.Duration;
 
-/** How a consumer ends a delivery. One that lacks an outcome takes the nearest that it has. */
+/** How a consumer ends a delivery. If it does not support an outcome, it uses the closest one. */
 public enum Outcome {
     COMPLETE,
     DEAD_LETTER,

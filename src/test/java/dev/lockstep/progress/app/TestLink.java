@@ -3,7 +3,7 @@ package dev.lockstep.progress.app;
 import java.io.IOException;
 import java.net.URI;
 
-/** Runs the jobs of consumers in the server in the test's JVM, which keeps the books. */
+/** Lets consumers in the server run their jobs in the test's JVM, which records them. */
 public final class TestLink {
     public static final String PORT = "PROGRESS_TEST_PORT";
     /** The header with a job's id. */

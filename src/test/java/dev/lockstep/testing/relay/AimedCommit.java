@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** The next commit of a certain kind, and what becomes of it. Closing releases it, or spares it if it has not come. */
+/** Intercepts the next commit of a certain kind. Closing releases that commit, or stops waiting for it if it has not arrived. */
 public final class AimedCommit implements AutoCloseable {
     private static final long PATIENCE_SECONDS = 60;
 
@@ -53,7 +53,7 @@ public final class AimedCommit implements AutoCloseable {
         return this;
     }
 
-    /** Returns when nothing waits any more, and PostgreSQL has got all that it will get. */
+    /** Waits until the relay holds nothing back, and has nothing more to forward to PostgreSQL. */
     public void awaitEnd() {
         await(ended);
     }

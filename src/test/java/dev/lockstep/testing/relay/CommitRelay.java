@@ -40,7 +40,7 @@ public final class CommitRelay implements AutoCloseable {
         this.listener = new ServerSocket(0, 100, InetAddress.getLoopbackAddress());
     }
 
-    /** Starts a relay on a free port for the PostgreSQL on another. */
+    /** Starts a relay on a free port that forwards to PostgreSQL on {@code targetPort}. */
     public static CommitRelay to(int targetPort) {
         try {
             CommitRelay relay = new CommitRelay(targetPort);

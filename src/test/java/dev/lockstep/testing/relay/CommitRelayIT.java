@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Other tests would pass in vain if a fate did not do what it says. */
+/** Checks that each fate has its effect. Otherwise the tests that use it would prove nothing. */
 class CommitRelayIT {
     private static TestDatabase database;
     private static CommitRelay relay;

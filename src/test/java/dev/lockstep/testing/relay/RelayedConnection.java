@@ -183,7 +183,7 @@ final class RelayedConnection {
         transaction.setLength(0);
     }
 
-    /** This is the delay of a network, and no wait of a test. */
+    /** Simulates network latency. It does not wait for a condition of a test. */
     private static void pause(Duration delay) {
         if (!delay.isZero()) {
             AimedCommit slow = new AimedCommit(Fate.SLOW, any -> true);
@@ -201,7 +201,7 @@ final class RelayedConnection {
         try {
             socket.close();
         } catch (IOException closed) {
-            // it is of no more use either way
+            // the socket is no longer needed
         }
     }
 

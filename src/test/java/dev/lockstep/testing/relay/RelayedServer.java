@@ -18,7 +18,7 @@ public final class RelayedServer {
 
     private RelayedServer() {}
 
-    /** Starts it if it does not run. */
+    /** Starts the server if it is not running. */
     public static synchronized ServerProcess server() {
         if (server == null) {
             TestDatabase database = TestDatabase.create("relayed");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** An application beside Lockstep can inject it, and one that has its own arrangement finds what it found without that bean. */
+/** An application beside Lockstep can inject it. An application with its own beans of that type is not affected. */
 @ArquillianTest
 class InjectionIT extends SetupCase {
     private static final String STRUCTURE = """

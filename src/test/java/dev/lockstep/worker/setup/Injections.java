@@ -105,7 +105,7 @@ public final class Injections {
         }
     }
 
-    /** The server refuses it unless what it injects can be passivated. */
+    /** The server rejects this bean unless the injected bean can be passivated. */
     @SessionScoped
     public static class Cart implements Serializable {
         @Inject
@@ -124,7 +124,7 @@ public final class Injections {
         Instance<Lockstep> maybe;
     }
 
-    /** As {@code LockstepClient} is. */
+    /** Extends {@link Lockstep}, as {@code LockstepClient} does. */
     public interface Subtype extends Lockstep {
     }
 

@@ -10,7 +10,7 @@ import dev.lockstep.step.StepFailedException;
 import java.lang.reflect.Method;
 import org.junit.jupiter.api.Test;
 
-/** The injected Lockstep, where no server has one. */
+/** Tests the injected bean when Lockstep is not deployed. */
 class LazyLockstepTest {
     @Test
     void saysThatLockstepIsMissingWhenItIsCalled() {
