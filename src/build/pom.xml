@@ -14,6 +14,13 @@
     <stale-server.phase>prepare-package</stale-server.phase>
     <provision.phase>package</provision.phase>
     <adapter.phase>${distribution.phase}</adapter.phase>
+
+    <!-- newer than WildFly's own: see jboss-overridden-artifacts -->
+    <version.bouncycastle>1.87</version.bouncycastle>
+    <version.netty>4.1.142.Final</version.netty>
+    <version.resteasy>6.2.20.Final</version.resteasy>
+    <version.sshd>2.21.0</version.sshd>
+    <version.vertx-grpc>4.5.36</version.vertx-grpc>
   </properties>
 
   <dependencies>
@@ -116,8 +123,77 @@
             <feature-pack><location>org.wildfly:wildfly-galleon-pack:${version.wildfly}</location></feature-pack>
           </feature-packs>
           <galleon-options>
-            <!-- The fork of JSTL that WildFly names is not on Maven Central; the original is. Undertow: see version.undertow. -->
-            <jboss-overridden-artifacts>org.glassfish.web:jakarta.servlet.jsp.jstl:3.0.1::jar|io.undertow:undertow-core:${version.undertow}::jar|io.undertow:undertow-servlet:${version.undertow}::jar</jboss-overridden-artifacts>
+            <!--
+              The fork of JSTL that WildFly names is not on Maven Central; the original is. All other lines replace a library that has security
+              updates. An artifact has its own version where that of its family is not available.
+              docs/security.md says why OpenTelemetry and Mime4j stay.
+            -->
+            <jboss-overridden-artifacts>
+              org.glassfish.web:jakarta.servlet.jsp.jstl:3.0.1::jar|
+              com.fasterxml.jackson.core:jackson-annotations:2.21::jar|
+              com.fasterxml.jackson.core:jackson-core:${version.jackson}::jar|
+              com.fasterxml.jackson.core:jackson-databind:${version.jackson}::jar|
+              com.fasterxml.jackson.dataformat:jackson-dataformat-yaml:${version.jackson}::jar|
+              com.fasterxml.jackson.datatype:jackson-datatype-jdk8:${version.jackson}::jar|
+              com.fasterxml.jackson.datatype:jackson-datatype-jsr310:${version.jackson}::jar|
+              com.fasterxml.jackson.jakarta.rs:jackson-jakarta-rs-base:${version.jackson}::jar|
+              com.fasterxml.jackson.jakarta.rs:jackson-jakarta-rs-json-provider:${version.jackson}::jar|
+              com.fasterxml.jackson.jr:jackson-jr-objects:2.21.9::jar|
+              com.fasterxml.jackson.module:jackson-module-jakarta-xmlbind-annotations:${version.jackson}::jar|
+              com.google.guava:guava:33.8.0-jre::jar|
+              io.netty:netty-buffer:${version.netty}::jar|
+              io.netty:netty-codec:${version.netty}::jar|
+              io.netty:netty-codec-dns:${version.netty}::jar|
+              io.netty:netty-codec-http:${version.netty}::jar|
+              io.netty:netty-codec-http2:${version.netty}::jar|
+              io.netty:netty-codec-socks:${version.netty}::jar|
+              io.netty:netty-common:${version.netty}::jar|
+              io.netty:netty-handler:${version.netty}::jar|
+              io.netty:netty-handler-proxy:${version.netty}::jar|
+              io.netty:netty-resolver:${version.netty}::jar|
+              io.netty:netty-resolver-dns:${version.netty}::jar|
+              io.netty:netty-transport:${version.netty}::jar|
+              io.netty:netty-transport-classes-epoll:${version.netty}::jar|
+              io.netty:netty-transport-classes-kqueue:${version.netty}::jar|
+              io.netty:netty-transport-native-epoll:${version.netty}:linux-aarch_64:jar|
+              io.netty:netty-transport-native-epoll:${version.netty}:linux-x86_64:jar|
+              io.netty:netty-transport-native-kqueue:${version.netty}:osx-aarch_64:jar|
+              io.netty:netty-transport-native-kqueue:${version.netty}:osx-x86_64:jar|
+              io.netty:netty-transport-native-unix-common:${version.netty}::jar|
+              io.netty:netty-transport-native-unix-common:${version.netty}:linux-aarch_64:jar|
+              io.netty:netty-transport-native-unix-common:${version.netty}:linux-x86_64:jar|
+              io.netty:netty-transport-native-unix-common:${version.netty}:osx-aarch_64:jar|
+              io.netty:netty-transport-native-unix-common:${version.netty}:osx-x86_64:jar|
+              io.undertow:undertow-core:${version.undertow}::jar|
+              io.undertow:undertow-servlet:${version.undertow}::jar|
+              io.undertow:undertow-websockets-jsr:2.3.24.Final::jar|
+              io.vertx:vertx-core:4.5.38::jar|
+              io.vertx:vertx-grpc-client:${version.vertx-grpc}::jar|
+              io.vertx:vertx-grpc-common:${version.vertx-grpc}::jar|
+              org.apache.logging.log4j:log4j-api:2.25.6::jar|
+              org.apache.sshd:sshd-common:${version.sshd}::jar|
+              org.apache.sshd:sshd-core:${version.sshd}::jar|
+              org.bouncycastle:bcjmail-jdk18on:${version.bouncycastle}::jar|
+              org.bouncycastle:bcpg-jdk18on:${version.bouncycastle}::jar|
+              org.bouncycastle:bcpkix-jdk18on:${version.bouncycastle}::jar|
+              org.bouncycastle:bcprov-jdk18on:${version.bouncycastle}::jar|
+              org.bouncycastle:bcutil-jdk18on:${version.bouncycastle}::jar|
+              org.eclipse.parsson:parsson:1.1.9::jar|
+              org.jboss.resteasy:resteasy-atom-provider:6.2.16.Final::jar|
+              org.jboss.resteasy:resteasy-cdi:6.2.16.Final::jar|
+              org.jboss.resteasy:resteasy-client:${version.resteasy}::jar|
+              org.jboss.resteasy:resteasy-client-api:${version.resteasy}::jar|
+              org.jboss.resteasy:resteasy-core:${version.resteasy}::jar|
+              org.jboss.resteasy:resteasy-core-spi:${version.resteasy}::jar|
+              org.jboss.resteasy:resteasy-crypto:6.2.16.Final::jar|
+              org.jboss.resteasy:resteasy-jackson2-provider:${version.resteasy}::jar|
+              org.jboss.resteasy:resteasy-jaxb-provider:${version.resteasy}::jar|
+              org.jboss.resteasy:resteasy-jsapi:${version.resteasy}::jar|
+              org.jboss.resteasy:resteasy-json-binding-provider:6.2.16.Final::jar|
+              org.jboss.resteasy:resteasy-json-p-provider:6.2.16.Final::jar|
+              org.jboss.resteasy:resteasy-multipart-provider:${version.resteasy}::jar|
+              org.jboss.resteasy:resteasy-validator-provider:6.2.16.Final::jar
+            </jboss-overridden-artifacts>
           </galleon-options>
           <layers>
             <layer>jaxrs-server</layer>

@@ -105,7 +105,7 @@
         </executions>
       </plugin>
       <plugin>
-        <artifactId>maven-war-plugin</artifactId><version>3.4.0</version>
+        <artifactId>maven-war-plugin</artifactId><version>3.5.1</version>
         <configuration>
           <warSourceDirectory>webapp</warSourceDirectory>
           <outputDirectory>${output.directory}</outputDirectory>
