@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.HeldRace;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.Race;
@@ -53,23 +54,21 @@ class AckBatchesIT {
 
     @Test
     void concurrentAcksShareACommitAndHaveTheirOwnResults() {
-        Awaitility.await().atMost(60, TimeUnit.SECONDS).until(() -> {
-            String queue = queueOfAMessagePerPartition("batched");
-            List<JsonNode> messages = lease(queue, "g");
+        String queue = queueOfAMessagePerPartition("batched");
+        List<JsonNode> messages = lease(queue, "g");
 
-            List<Response> responses = Race.of(CALLERS, caller -> broker.ack(messages.get(caller), "completed"));
+        List<Response> responses = HeldRace.of("cursor", CALLERS, caller -> broker.ack(messages.get(caller), "completed"));
 
-            for (int caller = 0; caller < CALLERS; caller++) {
-                JsonNode result = result(responses.get(caller));
-                assertEquals(messages.get(caller).get("transactionId"), result.get("transactionId"));
-                assertTrue(result.get("success").booleanValue(), result.toString());
-                assertTrue(result.get("leaseReleased").booleanValue(), result.toString());
-            }
-            assertEquals(CALLERS, database.number("""
-                select sum(c.total_consumed) from lockstep.cursor c join lockstep.partition p on p.id = c.partition_id join lockstep.queue q on q.id = p.queue_id
-                where q.name = ?""", queue));
-            return database.number(LARGEST_BATCH, queue) > 1;
-        });
+        for (int caller = 0; caller < CALLERS; caller++) {
+            JsonNode result = result(responses.get(caller));
+            assertEquals(messages.get(caller).get("transactionId"), result.get("transactionId"));
+            assertTrue(result.get("success").booleanValue(), result.toString());
+            assertTrue(result.get("leaseReleased").booleanValue(), result.toString());
+        }
+        assertEquals(CALLERS, database.number("""
+            select sum(c.total_consumed) from lockstep.cursor c join lockstep.partition p on p.id = c.partition_id join lockstep.queue q on q.id = p.queue_id
+            where q.name = ?""", queue));
+        assertTrue(database.number(LARGEST_BATCH, queue) > 1);
     }
 
     @Test
@@ -101,24 +100,22 @@ class AckBatchesIT {
 
     @Test
     void aFailedAckDeadLettersOnlyItsMessage() {
-        Awaitility.await().atMost(60, TimeUnit.SECONDS).until(() -> {
-            String queue = queueOfAMessagePerPartition("failing");
-            broker.http().post("/api/v1/configure", Map.of("queue", queue, "options", Map.of("retryLimit", 0)));
-            List<JsonNode> messages = lease(queue, "g");
+        String queue = queueOfAMessagePerPartition("failing");
+        broker.http().post("/api/v1/configure", Map.of("queue", queue, "options", Map.of("retryLimit", 0)));
+        List<JsonNode> messages = lease(queue, "g");
 
-            List<Response> responses = Race.of(CALLERS, caller -> caller % 2 == 0 ? broker.ack(messages.get(caller), "completed")
-                : ack(messages.get(caller), Map.of("status", "failed", "error", "error of m" + caller)));
+        List<Response> responses = HeldRace.of("cursor", CALLERS, caller -> caller % 2 == 0 ? broker.ack(messages.get(caller), "completed")
+            : ack(messages.get(caller), Map.of("status", "failed", "error", "error of m" + caller)));
 
-            for (int caller = 0; caller < CALLERS; caller++) {
-                assertEquals(caller % 2 == 1, result(responses.get(caller)).get("dlq").booleanValue());
-            }
-            assertEquals(CALLERS / 2, database.number("""
-                select count(*) from lockstep.dead_letter d join lockstep.queue q on q.id = d.queue_id
-                where q.name = ? and d.error = 'error of ' || d.transaction_id""", queue));
-            assertEquals(CALLERS / 2, database.number("""
-                select count(*) from lockstep.dead_letter d join lockstep.queue q on q.id = d.queue_id where q.name = ?""", queue));
-            return database.number(LARGEST_BATCH, queue) > 1;
-        });
+        for (int caller = 0; caller < CALLERS; caller++) {
+            assertEquals(caller % 2 == 1, result(responses.get(caller)).get("dlq").booleanValue());
+        }
+        assertEquals(CALLERS / 2, database.number("""
+            select count(*) from lockstep.dead_letter d join lockstep.queue q on q.id = d.queue_id
+            where q.name = ? and d.error = 'error of ' || d.transaction_id""", queue));
+        assertEquals(CALLERS / 2, database.number("""
+            select count(*) from lockstep.dead_letter d join lockstep.queue q on q.id = d.queue_id where q.name = ?""", queue));
+        assertTrue(database.number(LARGEST_BATCH, queue) > 1);
     }
 
     @Test

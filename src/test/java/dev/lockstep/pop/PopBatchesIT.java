@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.HeldRace;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.Race;
@@ -97,19 +98,17 @@ class PopBatchesIT {
 
     @Test
     void popsOfSeveralQueuesShareACommit() {
-        Awaitility.await().atMost(60, TimeUnit.SECONDS).until(() -> {
-            String name = Broker.unique("several");
-            for (int caller = 0; caller < CALLERS; caller++) {
-                broker.pop(name + caller, ONE);
-                broker.push(name + caller, "p", "m" + caller, caller);
-            }
-            List<Response> responses = Race.of(CALLERS, caller -> broker.pop(name + caller, ONE));
-            for (int caller = 0; caller < CALLERS; caller++) {
-                assertEquals(caller, Broker.messages(responses.get(caller)).get(0).get("data").intValue());
-                assertEquals(name + caller, responses.get(caller).json().get("queue").textValue());
-            }
-            return database.number(MOST_QUEUES_OF_A_GROUP, name) > 1;
-        });
+        String name = Broker.unique("several");
+        for (int caller = 0; caller < CALLERS; caller++) {
+            broker.pop(name + caller, ONE);
+            broker.push(name + caller, "p", "m" + caller, caller);
+        }
+        List<Response> responses = HeldRace.of("cursor", CALLERS, caller -> broker.pop(name + caller, ONE));
+        for (int caller = 0; caller < CALLERS; caller++) {
+            assertEquals(caller, Broker.messages(responses.get(caller)).get(0).get("data").intValue());
+            assertEquals(name + caller, responses.get(caller).json().get("queue").textValue());
+        }
+        assertTrue(database.number(MOST_QUEUES_OF_A_GROUP, name) > 1);
     }
 
     @Test

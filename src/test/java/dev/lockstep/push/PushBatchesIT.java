@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.HeldRace;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.Race;
@@ -50,17 +51,16 @@ class PushBatchesIT {
     void concurrentPushesShareACommitAndHaveTheirOwnResults() {
         String queue = Broker.unique("batched");
         IntStream.range(0, 4).forEach(p -> broker.push(queue, "p" + p, "first", 0));
-        Awaitility.await().atMost(60, TimeUnit.SECONDS).until(() -> {
-            String round = Broker.unique("round");
-            List<Response> responses = Race.of(CALLERS, caller -> broker.push(queue, "p" + caller % 4, round + "-" + caller, caller));
-            for (int caller = 0; caller < CALLERS; caller++) {
-                JsonNode result = result(responses.get(caller));
-                assertEquals("queued", result.get("status").textValue());
-                assertEquals(round + "-" + caller, result.get("transaction_id").textValue());
-                assertEquals(caller, storedPayload(queue, caller % 4, result.get("offset").longValue()));
-            }
-            return database.number(LARGEST_BATCH, queue) > 1;
-        });
+        String round = Broker.unique("round");
+        List<Response> responses =
+            HeldRace.of("message", CALLERS, caller -> broker.push(queue, "p" + caller % 4, round + "-" + caller, caller));
+        for (int caller = 0; caller < CALLERS; caller++) {
+            JsonNode result = result(responses.get(caller));
+            assertEquals("queued", result.get("status").textValue());
+            assertEquals(round + "-" + caller, result.get("transaction_id").textValue());
+            assertEquals(caller, storedPayload(queue, caller % 4, result.get("offset").longValue()));
+        }
+        assertTrue(database.number(LARGEST_BATCH, queue) > 1);
         assertEquals(0, database.number("""
             select count(*) from lockstep.partition p join lockstep.queue q on q.id = p.queue_id
             where q.name = ? and p.next_offset <> (select count(*) from lockstep.message m where m.partition_id = p.id)""", queue));
@@ -70,12 +70,10 @@ class PushBatchesIT {
     void eachPushToAPartitionHasALaterInstantThanTheOneBefore() {
         String queue = Broker.unique("instants");
         broker.push(queue, "p", "first", 0);
-        Awaitility.await().atMost(60, TimeUnit.SECONDS).until(() -> {
-            String round = Broker.unique("round");
-            Race.of(CALLERS, caller -> broker.push(List.of(Broker.item(queue, "p", round + "a" + caller, caller),
-                    Broker.item(queue, "p", round + "b" + caller, caller)))).forEach(pushed -> assertEquals(201, pushed.status()));
-            return database.number(LARGEST_BATCH, queue) > 2;
-        });
+        String round = Broker.unique("round");
+        HeldRace.of("message", CALLERS, caller -> broker.push(List.of(Broker.item(queue, "p", round + "a" + caller, caller),
+                Broker.item(queue, "p", round + "b" + caller, caller)))).forEach(pushed -> assertEquals(201, pushed.status()));
+        assertTrue(database.number(LARGEST_BATCH, queue) > 2);
         // only the two messages of one push share an instant
         assertEquals(List.of("1", "2"), database.texts("""
             select distinct count(*) from lockstep.message m join lockstep.partition p on p.id = m.partition_id join lockstep.queue q on q.id = p.queue_id

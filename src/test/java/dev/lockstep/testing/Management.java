@@ -42,10 +42,10 @@ public final class Management implements AutoCloseable {
         return dumpThreads().stream().map(thread -> thread.get("thread-name").asString()).toList();
     }
 
-    /** The number of threads that are inside a method with this name. */
-    public long threadsIn(String method) {
+    /** The number of threads that are inside a method with one of these names. */
+    public long threadsIn(String... methods) {
         return dumpThreads().stream().filter(thread -> thread.get("stack-trace").asListOrEmpty().stream()
-            .anyMatch(frame -> frame.get("method-name").asString().equals(method))).count();
+            .anyMatch(frame -> List.of(methods).contains(frame.get("method-name").asString()))).count();
     }
 
     private List<ModelNode> dumpThreads() {

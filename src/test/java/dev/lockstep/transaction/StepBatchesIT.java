@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.HeldRace;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.Race;
@@ -68,22 +69,20 @@ class StepBatchesIT {
 
     @Test
     void concurrentStepsShareACommit() {
-        Awaitility.await().atMost(60, TimeUnit.SECONDS).until(() -> {
-            List<JsonNode> messages = lease();
-            String round = in;
-            List<Response> responses = Race.of(CALLERS, caller -> broker.commit(whole(messages.get(caller), round, caller)));
-            for (int caller = 0; caller < CALLERS; caller++) {
-                JsonNode results = committed(responses.get(caller)).get("results");
-                assertEquals(List.of("ack", "push", "kv", "kv", "timer"), results.findValuesAsText("type"));
-                assertEquals(round + "-" + caller, results.get(1).get("transactionId").textValue());
-                assertEquals(caller, storedPayload(results.get(1).get("messageId").textValue()));
-                assertEquals(caller, broker.key(namespace, round + "-" + caller).get("value").intValue());
-                assertEquals(broker.key(namespace, round + "-" + caller).get("version"), results.get(2).get("version"));
-                assertEquals(round + "-" + caller, results.get(4).get("timerKey").textValue());
-            }
-            assertTrue(lease(in).isEmpty());
-            return database.number(LARGEST_GROUP, in) > 1;
-        });
+        List<JsonNode> messages = lease();
+        String round = in;
+        List<Response> responses = HeldRace.of("cursor", CALLERS, caller -> broker.commit(whole(messages.get(caller), round, caller)));
+        for (int caller = 0; caller < CALLERS; caller++) {
+            JsonNode results = committed(responses.get(caller)).get("results");
+            assertEquals(List.of("ack", "push", "kv", "kv", "timer"), results.findValuesAsText("type"));
+            assertEquals(round + "-" + caller, results.get(1).get("transactionId").textValue());
+            assertEquals(caller, storedPayload(results.get(1).get("messageId").textValue()));
+            assertEquals(caller, broker.key(namespace, round + "-" + caller).get("value").intValue());
+            assertEquals(broker.key(namespace, round + "-" + caller).get("version"), results.get(2).get("version"));
+            assertEquals(round + "-" + caller, results.get(4).get("timerKey").textValue());
+        }
+        assertTrue(lease(in).isEmpty());
+        assertTrue(database.number(LARGEST_GROUP, in) > 1);
         assertEquals(0, database.number("""
             select count(*) from lockstep.partition p join lockstep.queue q on q.id = p.queue_id
             where q.name = ? and p.next_offset <> (select count(*) from lockstep.message m where m.partition_id = p.id)""", out));
