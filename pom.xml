@@ -338,7 +338,7 @@
                     <reportNameSuffix>payara-server</reportNameSuffix>
                     <includes combine.children="append">
                       <include>CallerEntitiesIT, QuickstartIT, UndoneWorkIT, ApplicationSetupIT, HandlerConsumersIT, MessagingOnPayara</include>
-                      <include>InjectionIT, PeakLoadIT, LargerPoolOnPayara</include>
+                      <include>ConsumerTimeoutsIT, InjectionIT, PeakLoadIT, LargerPoolOnPayara</include>
                     </includes>
                     <classpathDependencyExcludes>
                       <classpathDependencyExclude>org.wildfly.arquillian:*</classpathDependencyExclude>

@@ -14,6 +14,7 @@ import org.junit.platform.suite.api.Suite;
     "dev.lockstep.client.LeasingAheadIT",
     "dev.lockstep.client.LongCallsIT",
     "dev.lockstep.client.LostLeaseIT",
+    "dev.lockstep.consumer.ConsumerTimeoutsIT",
     "dev.lockstep.http.MisbehavingClientsIT",
     "dev.lockstep.platform.contention.HeldRowsIT",
     "dev.lockstep.platform.contention.HeldRowsOfJavaCallersIT",

@@ -19,9 +19,9 @@ import org.junit.platform.suite.api.Suite;
     "method:dev.lockstep.consumer.HandlerConsumersIT#anAbortEndsOneJobAndItsNeighboursCommitOnce",
     "method:dev.lockstep.consumer.HandlerConsumersIT#aFailedListCountsAgainstNoMessage",
     "method:dev.lockstep.consumer.HandlerConsumersIT#aListThatFailsAtItsCommitCountsAgainstNoMessage",
-    "method:dev.lockstep.consumer.HandlerConsumersIT#aTimeoutLeavesNothingBehind(dev.lockstep.consumer.Stuck)",
-    "method:dev.lockstep.consumer.HandlerConsumersIT#aTimeoutRaisesTheStopSignalAndTheResultDoesNotCount",
-    "method:dev.lockstep.consumer.HandlerConsumersIT#saysWhyTimedOutCallsKeepTheirSlots",
+    "method:dev.lockstep.consumer.ConsumerTimeoutsIT#aTimeoutLeavesNothingBehind(dev.lockstep.consumer.Stuck)",
+    "method:dev.lockstep.consumer.ConsumerTimeoutsIT#aTimeoutRaisesTheStopSignalAndTheResultDoesNotCount",
+    "method:dev.lockstep.consumer.ConsumerTimeoutsIT#saysWhyTimedOutCallsKeepTheirSlots",
     "method:dev.lockstep.jms.MessagingOnPayara#runsMessageDrivenBeans",
 })
 public class ShortPayaraSuite {

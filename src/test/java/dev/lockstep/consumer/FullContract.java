@@ -5,6 +5,5 @@ public interface FullContract extends
     ConsumerContract,
     ListCases,
     SnoozeCases,
-    StopSignalCases,
-    TimeoutCases {
+    StopSignalCases {
 }

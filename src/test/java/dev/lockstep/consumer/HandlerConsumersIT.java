@@ -1,25 +1,17 @@
 package dev.lockstep.consumer;
 
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
-import dev.lockstep.testing.Http;
 import dev.lockstep.testing.LockstepArchive;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The contract for handlers in the server. */
 @ArquillianTest
@@ -38,25 +30,6 @@ class HandlerConsumersIT implements FullContract, ContainerCases {
     @Override
     public Variants variants() {
         return Variants.of(new HandlerDriver());
-    }
-
-    @Test
-    @EnabledIfSystemProperty(named = "test.server", matches = "payara")
-    void saysWhyTimedOutCallsKeepTheirSlots() {
-        variants().with(Trait.TIMEOUT, Trait.TRANSACTIONAL).together(Run::startWarm, run -> {
-            Supplier<String> report = () -> Http.ofTestServer().get("/api/v1/workers").json().findParents("queue").stream()
-                .filter(handler -> handler.get("queue").asText().equals(run.queue)).toList().toString();
-            String advice = "1 of its 1 slots take no messages";
-            assertFalse(report.get().contains(advice));
-
-            run.push("hang | ok");
-            await().untilAsserted(() -> assertTrue(report.get().contains(advice), report));
-            await().until(() -> Files.readString(Path.of(System.getProperty("test.server.log"))).contains(advice));
-
-            run.openGate();
-            run.assertCommitted("0@2");
-            await().until(() -> !report.get().contains(advice));
-        });
     }
 
     @Test

@@ -43,7 +43,6 @@ class RemoteConsumersIT implements FullContract {
     @ParameterizedTest
     @EnumSource(names = {"IN_A_SOCKET_IN_TWO_OWN_TRANSACTIONS", "IN_SQL_IN_ITS_OWN_TRANSACTION"})
     void theTransactionsOfSpringEndWithoutTheirThread(Stuck stuck) {
-        aTimeoutLeavesNothingBehind(stuck);
         aShutdownLeavesNothingBehind(stuck);
     }
 }
