@@ -15,7 +15,10 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 
-/** Commits small ack calls in batches. A batch waits for no lock: a call whose cursor is locked or missing gets its own transaction. */
+/**
+ * Commits small ack calls in batches. A batch of failed acks waits for a work queue's cursor. Any other call whose cursor is locked or
+ * missing gets its own transaction.
+ */
 @ApplicationScoped
 public class AckBatches {
     private BatchCommitter<AckCall, List<ItemResponse>> batches;

@@ -28,8 +28,8 @@ public class AckService {
     }
 
     /**
-     * The results of a batch of calls of one tenant. It waits for no cursor: a call whose cursor is locked or missing has no result, and
-     * nothing of it is written.
+     * The results of a batch of calls of one tenant. Only failed acks wait for a work queue's cursor. Any other call whose cursor is
+     * locked or missing has no result, and nothing of it is written.
      */
     public List<Optional<List<ItemResponse>>> ackTogether(List<AckCall> calls) {
         AckState state = cursors.runAlone(load ->
