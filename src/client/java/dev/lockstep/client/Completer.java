@@ -5,11 +5,15 @@ import dev.lockstep.client.SharedCalls.Call;
 import dev.lockstep.step.StepFailedException;
 import dev.lockstep.step.StepRefusedException;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -143,19 +147,39 @@ final class Completer {
 
     /** Releases the messages that it cannot settle. */
     private void settle(List<Completion> members, Function<List<Completion>, Outcome> call) {
-        int settled = 0;
+        Queue<Completion> open = new ConcurrentLinkedQueue<>(members);
         try {
             Outcome outcome = members.isEmpty() ? AckSender.EACH_ALONE : call.apply(members);
-            for (Completion member : members) {
+            // separate steps get as many threads as there are slots, so that a step that keeps failing does not delay the others
+            int senders = outcome instanceof AckSender.EachAlone && !threads.isShutdown()
+                ? Math.min(members.size(), context.subscription().concurrency()) : 1;
+            List<CompletableFuture<Void>> helpers =
+                IntStream.range(1, senders).mapToObj(i -> CompletableFuture.runAsync(() -> concludeAll(open, outcome), threads)).toList();
+            concludeAll(open, outcome);
+            helpers.forEach(CompletableFuture::join);
+        } catch (RuntimeException e) {
+            context.noteFailure(e, 1);
+        } finally {
+            context.releases().releaseLater(members.stream().filter(open::remove).map(member -> member.message).toList());
+        }
+    }
+
+    /** Takes members from the queue until it is empty or one cannot be settled. */
+    private void concludeAll(Queue<Completion> open, Outcome outcome) {
+        Completion next = open.poll();
+        try {
+            for (; next != null; next = open.poll()) {
+                Completion member = next;
                 if (!member.owner.afterBatch(member.step, () -> conclude(member, outcome, 0))) {
                     break;
                 }
-                settled++;
             }
         } catch (RuntimeException e) {
             context.noteFailure(e, 1);
         } finally {
-            context.releases().releaseLater(members.stream().skip(settled).map(member -> member.message).toList());
+            if (next != null) {
+                context.releases().releaseLater(List.of(next.message));
+            }
         }
     }
 

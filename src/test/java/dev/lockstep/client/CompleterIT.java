@@ -18,7 +18,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -30,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which outcomes a slot leaves to a batch, and what becomes of them when calls fail. Each consumer has one slot. */
+/** Which outcomes a slot leaves to a batch, and what becomes of them when calls fail. Most consumers have one slot. */
 @ArquillianTest
 @RunAsClient
 class CompleterIT {
@@ -136,6 +139,34 @@ class CompleterIT {
         await().until(() -> queue.depth("g") == 0 || failures().equals(forEachJob("1 java.io.IOException: job %d 00:10:00")));
         assertEquals(forEachJob("%d@1"), calls.stream().sorted().toList());
         assertTrue(tokenFailures.get() < 0);
+    }
+
+    @Test
+    void aFailureThatAGatewayHoldsUpDelaysNoOtherOfItsBatch() throws IOException {
+        subscription = subscription.concurrency(2);
+        consume(CompleterIT::fail);
+        AtomicReference<String> firstOfABatch = new AtomicReference<>();
+        CompletableFuture<Void> mayPass = new CompletableFuture<>();
+        gateway.refuse(body -> {
+            List<String> errors = Pattern.compile("job \\d").matcher(body).results().map(MatchResult::group).distinct().toList();
+            if (errors.size() > 1) {
+                firstOfABatch.compareAndSet(null, errors.get(0));
+            } else if (errors.size() == 1 && errors.get(0).equals(firstOfABatch.get())) {
+                mayPass.join();
+            }
+            return errors.size() > 1;
+        });
+
+        try {
+            pushJobs();
+            awaitAllCalls();
+            acksPass.complete(null);
+            await().until(() -> failures().size(), stored -> stored == JOBS - 1);
+        } finally {
+            mayPass.complete(null);
+        }
+
+        await().untilAsserted(() -> assertEquals(forEachJob("1 java.io.IOException: job %d 00:10:00"), failures()));
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** A proxy in front of the test server, which may answer steps in its place. */
@@ -29,6 +30,7 @@ final class Gateway implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final AtomicInteger steps = new AtomicInteger();
     private final HttpServer proxy = HttpServer.create(new InetSocketAddress("localhost", 0), 0);
+    private volatile Predicate<String> isRefused = body -> false;
 
     /** @param answers for each step by its number, from 0; null for the answer of the server */
     Gateway(IntFunction<Answer> answers) throws IOException {
@@ -58,9 +60,18 @@ final class Gateway implements AutoCloseable {
         proxy.start();
     }
 
+    /** Answers 403 to the calls whose body matches. */
+    void refuse(Predicate<String> bodies) {
+        isRefused = bodies;
+    }
+
     private Answer forward(HttpExchange exchange, UnaryOperator<String> paths) throws IOException, InterruptedException {
+        byte[] body = exchange.getRequestBody().readAllBytes();
         HttpRequest.Builder request = HttpRequest.newBuilder(SERVER.resolve(paths.apply(exchange.getRequestURI().toString())))
-            .method(exchange.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(exchange.getRequestBody().readAllBytes()));
+            .method(exchange.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(body));
+        if (isRefused.test(new String(body, StandardCharsets.UTF_8))) {
+            return new Answer(false, 403, "");
+        }
         exchange.getRequestHeaders().getOrDefault("Idempotency-Key", List.of()).forEach(key -> request.header("Idempotency-Key", key));
         HttpResponse<String> response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
         return new Answer(true, response.statusCode(), response.body());
