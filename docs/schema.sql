@@ -159,7 +159,7 @@ create table lockstep.delayed_message (
     PRIMARY KEY (partition_id, due_at, message_id)
 ) with (autovacuum_vacuum_scale_factor=0.05, autovacuum_vacuum_threshold=500);
 CREATE INDEX delayed_message_bundle ON lockstep.delayed_message USING btree (lockstep.bundle_of(headers) COLLATE "C") WHERE (strpos(headers, '"lockstep-bundle"'::text) > 0);
-CREATE INDEX delayed_message_due ON lockstep.delayed_message USING btree ((due_at AT TIME ZONE 'UTC'::text));
+CREATE INDEX delayed_message_due ON lockstep.delayed_message USING btree (((due_at AT TIME ZONE 'UTC'::text)));
 CREATE UNIQUE INDEX delayed_message_key ON lockstep.delayed_message USING btree (message_id);
 CREATE INDEX delayed_message_transaction_id ON lockstep.delayed_message USING btree (((partition_id + 0)), "left"(transaction_id, 11) COLLATE "C", hashtext(transaction_id));
 
@@ -393,8 +393,8 @@ CASE
     ELSE 10
 END), due_at, ((message_offset + 0)));
 CREATE INDEX open_message_lease ON lockstep.open_message USING btree (uuid_hash(lease_id)) WHERE (uuid_hash(lease_id) IS NOT NULL);
-CREATE INDEX open_message_ranked_lease ON lockstep.open_message USING btree (((- partition_id)), ((''::text || consumer_group)), ((priority + 0)), (due_at AT TIME ZONE 'UTC'::text)) WHERE ((lease_id IS NOT NULL) AND (priority <> 4));
-CREATE INDEX open_message_returned ON lockstep.open_message USING btree (((- partition_id)), ((''::text || consumer_group)), ((priority + (10 * (after_delay)::integer))), (due_at AT TIME ZONE 'UTC'::text), ((- message_offset)) DESC) WHERE ((lease_id IS NULL) AND (after_delay IS NOT NULL));
+CREATE INDEX open_message_ranked_lease ON lockstep.open_message USING btree (((- partition_id)), ((''::text || consumer_group)), ((priority + 0)), ((due_at AT TIME ZONE 'UTC'::text))) WHERE ((lease_id IS NOT NULL) AND (priority <> 4));
+CREATE INDEX open_message_returned ON lockstep.open_message USING btree (((- partition_id)), ((''::text || consumer_group)), ((priority + (10 * (after_delay)::integer))), ((due_at AT TIME ZONE 'UTC'::text)), ((- message_offset)) DESC) WHERE ((lease_id IS NULL) AND (after_delay IS NOT NULL));
 
 create table lockstep.partition (
     id bigint not null generated always as identity,

@@ -1,7 +1,7 @@
 package dev.lockstep.platform.database;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
 import dev.lockstep.testing.TestDatabase;
 import java.io.IOException;
@@ -71,7 +71,7 @@ class SchemaDocumentIT {
         String current = describe(database);
         Files.writeString(Path.of("target/schema.sql"), current);
 
-        assertTrue(Files.readAllLines(Path.of("docs/schema.sql")).equals(current.lines().toList()),
+        assertIterableEquals(Files.readAllLines(Path.of("docs/schema.sql")), current.lines().toList(),
             "The migrations have changed the schema. Run: cp target/schema.sql docs/schema.sql");
     }
 
@@ -88,6 +88,7 @@ class SchemaDocumentIT {
                 }
             }
         }
-        return text.toString();
+        // PostgreSQL 18.7 puts parentheses around such an index column, and the older version for macOS does not
+        return text.toString().replaceAll("(btree \\(|, )(\\(\\w+ AT TIME ZONE '\\w+'::text\\))", "$1($2)");
     }
 }
