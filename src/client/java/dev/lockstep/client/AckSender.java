@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -44,6 +45,7 @@ final class AckSender {
 
     /** Allocated ahead, because the heap may be full. */
     static final Outcome EACH_ALONE = new EachAlone();
+    private static final int FAILURES_BEFORE_TOKEN_CHECK = 4;
 
     private final ConsumerContext context;
     private final Fetcher fetcher;
@@ -148,12 +150,21 @@ final class AckSender {
     private JsonNode persist(Supplier<JsonNode> call, List<Completion> members) {
         long start = System.nanoTime();
         int pauses = 0;
+        AtomicBoolean otherThreadGotToken = new AtomicBoolean();
         for (int failures = 1;; failures++) {
+            boolean supplierWorksElsewhere = otherThreadGotToken.getAndSet(false);
             try {
                 return call.get();
             } catch (RuntimeException e) {
                 if (e instanceof FailedCalls.NoTokenException missing) {
+                    // the supplier depends on what a job has left in this thread, such as its tenant, so waiting would never end
+                    if (supplierWorksElsewhere) {
+                        throw missing.ofSupplier;
+                    }
                     context.noteFailure(missing.ofSupplier, failures);
+                    if (failures >= FAILURES_BEFORE_TOKEN_CHECK) {
+                        checkTokenOnCleanThread(otherThreadGotToken);
+                    }
                 }
                 boolean hasUsedPatience = e instanceof StepRefusedException || e instanceof StepFailedException;
                 if (FailedCalls.willPass(e) && !hasUsedPatience && calls.awaitRepetition(failures, start)) {
@@ -167,5 +178,13 @@ final class AckSender {
                 context.pauseAfterFailedCall(failures);
             }
         }
+    }
+
+    /** The thread inherits no thread-local values. Its token is never sent, because it may belong to another tenant. */
+    private void checkTokenOnCleanThread(AtomicBoolean result) {
+        String name = "lockstep-acks-of-" + context.subscription().queue() + "-token-check";
+        Thread thread = new Thread(null, () -> result.set(calls.canGetToken()), name, 0, false);
+        thread.setDaemon(true);
+        thread.start();
     }
 }

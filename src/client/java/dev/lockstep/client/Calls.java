@@ -68,6 +68,16 @@ final class Calls {
         });
     }
 
+    /** Whether the token supplier works on this thread. */
+    boolean canGetToken() {
+        try {
+            bearer();
+            return true;
+        } catch (RuntimeException e) {
+            return false;
+        }
+    }
+
     Calls waitingAtMost(Duration limit) {
         return new Calls(http, servers, current, token, traceparent, limit.compareTo(timeout) < 0 ? limit : timeout, patience);
     }

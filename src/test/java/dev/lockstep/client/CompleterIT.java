@@ -48,6 +48,8 @@ class CompleterIT {
     private final CompletableFuture<Void> acksPass = new CompletableFuture<>();
     private final AtomicInteger tokenFailures = new AtomicInteger();
     private final ThreadLocal<Boolean> isSlot = ThreadLocal.withInitial(() -> false);
+    private final ThreadLocal<Boolean> isOfRemovedTenant = new InheritableThreadLocal<>();
+    private volatile boolean isProviderDown;
     private Subscription subscription = Subscription.to(queue.name(), "g").leaseSeconds(300).batchAcks(true)
         .backoff(Duration.ofMinutes(10), Duration.ofHours(1)).observer(new ConsumerObserver() {
             @Override
@@ -89,6 +91,13 @@ class CompleterIT {
     }
 
     private String token() {
+        if (Boolean.TRUE.equals(isOfRemovedTenant.get())) {
+            throw new IllegalStateException("the tenant has no account");
+        }
+        if (isProviderDown) {
+            tokenFailures.addAndGet(isSlot.get() ? -1 : 0);
+            throw new IllegalStateException("the identity provider is down");
+        }
         boolean sendsAcks = isSlot.get() || Thread.currentThread().getName().startsWith("lockstep-acks-");
         if (sendsAcks && tokenFailures.getAndDecrement() > 0) {
             throw new IllegalStateException("the identity provider is busy");
@@ -139,6 +148,39 @@ class CompleterIT {
         await().until(() -> queue.depth("g") == 0 || failures().equals(forEachJob("1 java.io.IOException: job %d 00:10:00")));
         assertEquals(forEachJob("%d@1"), calls.stream().sorted().toList());
         assertTrue(tokenFailures.get() < 0);
+    }
+
+    @Test
+    void anAckWaitsAsLongAsNoThreadGetsAToken() throws IOException {
+        subscription = subscription.batchAcks(false);
+        acksPass.complete(null);
+        queue.pushAll(List.of(0));
+
+        consume((message, delivery) -> {
+            isProviderDown = true;
+            return null;
+        });
+        await().until(() -> tokenFailures.get() <= -7);
+        isProviderDown = false;
+
+        await().until(() -> queue.depth("g") == 0);
+        assertEquals(List.of("0@1"), List.copyOf(calls));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aJobWhoseThreadNeverGetsATokenFreesItsSlot(boolean returnsStep) throws IOException {
+        subscription = subscription.batchAcks(returnsStep);
+        acksPass.complete(null);
+        pushJobs();
+
+        consume((message, delivery) -> {
+            isOfRemovedTenant.set(calls.size() == 1);
+            return returnsStep ? new Step().push(queue.name() + "-out", 1) : null;
+        });
+
+        await().until(() -> queue.depth("g") == 0);
+        assertEquals(JOBS + 1, calls.size());
     }
 
     @Test
