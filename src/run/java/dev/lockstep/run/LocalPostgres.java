@@ -119,7 +119,7 @@ public final class LocalPostgres implements AutoCloseable {
     public synchronized LocalPostgres start() {
         launch();
         PasswordlessData.setAsideIn(folder).forEach(aside -> System.out.println(
-            aside + " holds data of an earlier release, which is not served; docs/upgrading.md says how to open it"));
+            aside + " holds data of an earlier release, which is not served; docs/upgrading-early.md says how to open it"));
         watch.scheduleWithFixedDelay(this::restartIfKilled, 1, 1, TimeUnit.SECONDS);
         return this;
     }

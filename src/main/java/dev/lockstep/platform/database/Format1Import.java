@@ -40,7 +40,7 @@ final class Format1Import {
             return found.holdData(session) ? Optional.of(found.schema()) : Optional.empty();
         }
         LOG.log(Level.INFO, "Copying the data of format 1 from the schema {0} to {1}. The old tables stay, as format1_*, until you drop "
-            + "them (docs/upgrading.md)", found.schema(), target.name());
+            + "them (docs/upgrading-early.md)", found.schema(), target.name());
         Format1Tables old = found.setAside(session);
         // triggers fill partition_key and cursor_key, and replace the switches
         Format1Tables.WITH_DATA.forEach(table -> copy(old, table));

@@ -14,7 +14,8 @@ public class UnopenedData {
     /** Logs how to open the data, and keeps that for the console. */
     public void found(String oldSchema, String servedSchema) {
         advice = "The schema " + oldSchema + " holds data of an earlier release (format 1). It is not served, because the schema "
-            + servedSchema + " is in use already. To open it, start a server with LOCKSTEP_SCHEMA set to a new name (docs/upgrading.md)";
+            + servedSchema + " is in use already. To open it, start a server with LOCKSTEP_SCHEMA set to a new name"
+            + " (docs/upgrading-early.md)";
         System.getLogger(UnopenedData.class.getName()).log(System.Logger.Level.WARNING, advice);
     }
 
