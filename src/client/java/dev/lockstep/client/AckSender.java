@@ -45,7 +45,8 @@ final class AckSender {
 
     /** Allocated ahead, because the heap may be full. */
     static final Outcome EACH_ALONE = new EachAlone();
-    private static final int FAILURES_BEFORE_TOKEN_CHECK = 4;
+    /** An ack always outlasts this many failures of the token supplier, which take about a second and a half. */
+    private static final int BRIEF_TOKEN_FAILURES = 4;
 
     private final ConsumerContext context;
     private final Fetcher fetcher;
@@ -161,8 +162,12 @@ final class AckSender {
                     if (supplierWorksElsewhere) {
                         throw missing.ofSupplier;
                     }
-                    context.noteFailure(missing.ofSupplier, failures);
-                    if (failures >= FAILURES_BEFORE_TOKEN_CHECK) {
+                    context.noteFailure(missing, failures);
+                    // an application that shuts down may have closed its source of tokens
+                    if (failures > BRIEF_TOKEN_FAILURES && context.isClosing()) {
+                        throw missing;
+                    }
+                    if (failures >= BRIEF_TOKEN_FAILURES) {
                         checkTokenOnCleanThread(otherThreadGotToken);
                     }
                 }

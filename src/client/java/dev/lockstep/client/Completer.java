@@ -10,15 +10,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Settles the outcomes of a consumer's slots over HTTP. Slots that wait for their acks share a step. The first slot sends that step, which
- * also pops for all of them. Other acks are sent in batches, each on its own thread.
+ * also pops for all of them. Other acks are sent in batches, each on its own thread. Successes and failures have separate
+ * batches, so that neither can hold up the other.
  */
 @NullMarked
 final class Completer {
@@ -28,13 +31,17 @@ final class Completer {
     private final AckSender sender;
     private final ExecutorService threads;
     private final SharedCalls steps;
-    private final SharedCalls batches = new SharedCalls(new BatchPace(), MAX_OUTSTANDING);
+    private final Semaphore roomInBatches = new Semaphore(MAX_OUTSTANDING);
+    private final SharedCalls successes = new SharedCalls(new BatchPace(), roomInBatches);
+    /** They go in steps, whose idempotency key lets a retry learn which of them were counted or became dead letters. */
+    private final SharedCalls failures = new SharedCalls(new BatchPace(), roomInBatches);
 
     Completer(ConsumerContext context, PrefetchBuffer buffer, Fetcher fetcher, ThreadFactory factory) {
         this.context = context;
         this.sender = new AckSender(context, fetcher);
         this.threads = Executors.newCachedThreadPool(factory);
-        this.steps = new SharedCalls(new StepPace(context.subscription().concurrency(), buffer::engagedSlots), Integer.MAX_VALUE);
+        this.steps = new SharedCalls(new StepPace(context.subscription().concurrency(), buffer::engagedSlots),
+            new Semaphore(Integer.MAX_VALUE));
     }
 
     /**
@@ -45,9 +52,12 @@ final class Completer {
      * @throws StepFailedException if the step keeps failing, or the consumer stops during an outage
      */
     void commit(Completion one, boolean freesSlot) {
+        boolean mayGoInBatch = freesSlot && one.mayGoInBatch();
         try {
-            if (freesSlot && one.mayGoInBatch()) {
-                batches.join(one, call -> threads.execute(() -> sendBatch(call)));
+            if (mayGoInBatch && one.isPlainSuccess()) {
+                addToBatch(one, successes, sender::inBatch);
+            } else if (mayGoInBatch && !failures.hasSplitCall()) {
+                addToBatch(one, failures, members -> sender.inStep(members, 0));
             } else if (freesSlot && one.mayShareStep()) {
                 share(one, steps.join(one, call -> { }));
             } else {
@@ -134,22 +144,24 @@ final class Completer {
         }
     }
 
-    /** Sends failures in a step, whose idempotency key lets a retry learn which of them were counted or became dead letters. */
-    private void sendBatch(Call call) {
-        try {
-            batches.awaitStart(call);
-            settle(call.members.stream().filter(Completion::isPlainSuccess).toList(), sender::inBatch);
-            settle(call.members.stream().filter(member -> !member.isPlainSuccess()).toList(), failures -> sender.inStep(failures, 0));
-        } finally {
-            batches.end(call);
-        }
+    private void addToBatch(Completion one, SharedCalls batches, Function<List<Completion>, Outcome> request) throws InterruptedException {
+        batches.join(one, call -> threads.execute(() -> {
+            try {
+                batches.awaitStart(call);
+                settle(call, request);
+            } finally {
+                batches.end(call);
+            }
+        }));
     }
 
     /** Releases the messages that it cannot settle. */
-    private void settle(List<Completion> members, Function<List<Completion>, Outcome> call) {
+    private void settle(Call call, Function<List<Completion>, Outcome> request) {
+        List<Completion> members = call.members;
         Queue<Completion> open = new ConcurrentLinkedQueue<>(members);
         try {
-            Outcome outcome = members.isEmpty() ? AckSender.EACH_ALONE : call.apply(members);
+            Outcome outcome = request.apply(members);
+            call.outcome = outcome;
             // separate steps get as many threads as there are slots, so that a step that keeps failing does not delay the others
             int senders = outcome instanceof AckSender.EachAlone && !threads.isShutdown()
                 ? Math.min(members.size(), context.subscription().concurrency()) : 1;
@@ -185,17 +197,19 @@ final class Completer {
 
     /** The leases of the acks that no slot waits for. They have to be renewed. */
     List<Lease> leases() {
-        return batches.leases();
+        return Stream.concat(successes.leases().stream(), failures.leases().stream()).distinct().toList();
     }
 
     /** Waits up to {@code nanos} for the batched acks, and returns whether none is outstanding. */
     boolean awaitNone(long nanos) throws InterruptedException {
-        return batches.awaitNone(nanos);
+        long start = System.nanoTime();
+        return successes.awaitNone(nanos) && failures.awaitNone(nanos - (System.nanoTime() - start));
     }
 
-    /** Sends the last batch at once, and returns the threads to wait for. A stop calls this after the slots have ended. */
+    /** Sends the last batches at once, and returns the threads to wait for. A stop calls this after the slots have ended. */
     ExecutorService flush() {
-        batches.flush();
+        successes.flush();
+        failures.flush();
         return threads;
     }
 }

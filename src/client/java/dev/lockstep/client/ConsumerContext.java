@@ -91,7 +91,8 @@ final class ConsumerContext {
     }
 
     /** @param failures how many have happened in a row */
-    void noteFailure(Exception e, int failures) {
+    void noteFailure(Exception thrown, int failures) {
+        Exception e = thrown instanceof FailedCalls.NoTokenException missing ? missing.ofSupplier : thrown;
         failure.set(e);
         LOG.log(failures % FAILURES_PER_WARNING == 1 ? Level.WARNING : Level.DEBUG, "Queue " + subscription.queue() + ": " + e, e);
     }

@@ -3,6 +3,7 @@ package dev.lockstep.client;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
@@ -48,17 +49,17 @@ final class SharedCalls {
     private final Condition isDue = lock.newCondition();
     private final Condition hasFewer = lock.newCondition();
     private final Pace pace;
-    private final int capacity;
+    private final Semaphore room;
     /** The calls under way, and the one that is being filled. */
     private final List<Call> calls = new ArrayList<>();
     private @Nullable Call next;
     private int members;
     private long lastStart = System.nanoTime() - TimeUnit.MINUTES.toNanos(1);
 
-    /** @param capacity the maximum number of members in all calls together */
-    SharedCalls(Pace pace, int capacity) {
+    /** @param room each member holds one of its permits until its call ends */
+    SharedCalls(Pace pace, Semaphore room) {
         this.pace = pace;
-        this.capacity = capacity;
+        this.room = room;
     }
 
     /**
@@ -68,11 +69,13 @@ final class SharedCalls {
      */
     Call join(Completion member, java.util.function.Consumer<Call> onNewCall) throws InterruptedException {
         long characters = member.characters();
+        // an interrupted thread may join too, unless it would have to wait
+        if (!room.tryAcquire()) {
+            room.acquire();
+        }
+        boolean hasJoined = false;
         lock.lock();
         try {
-            while (members >= capacity) {
-                hasFewer.await();
-            }
             Call call = next == null ? new Call(member) : next;
             call.members.add(member);
             if (next == null) {
@@ -81,6 +84,7 @@ final class SharedCalls {
                 next = call;
             }
             members++;
+            hasJoined = true;
             call.characters += characters;
             call.acks += member.earlier.size() + 1;
             call.lastJoinedAt = System.nanoTime();
@@ -90,6 +94,9 @@ final class SharedCalls {
             return call;
         } finally {
             lock.unlock();
+            if (!hasJoined) {
+                room.release();
+            }
         }
     }
 
@@ -124,7 +131,10 @@ final class SharedCalls {
     void end(Call call) {
         lock.lock();
         try {
-            members -= calls.remove(call) ? call.members.size() : 0;
+            if (calls.remove(call)) {
+                members -= call.members.size();
+                room.release(call.members.size());
+            }
             pace.noteCall(System.nanoTime() - call.startedAt);
             isDue.signalAll();
             hasFewer.signalAll();
@@ -143,10 +153,20 @@ final class SharedCalls {
         }
     }
 
+    /** Whether the members of a refused call are being sent one by one. That can take long, and later calls would wait for it. */
+    boolean hasSplitCall() {
+        lock.lock();
+        try {
+            return calls.stream().anyMatch(call -> call.outcome instanceof AckSender.EachAlone);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     List<Lease> leases() {
         lock.lock();
         try {
-            return calls.stream().flatMap(call -> call.members.stream()).map(member -> member.message.lease()).distinct().toList();
+            return calls.stream().flatMap(call -> call.members.stream()).map(member -> member.message.lease()).toList();
         } finally {
             lock.unlock();
         }

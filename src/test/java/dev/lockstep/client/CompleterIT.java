@@ -58,6 +58,7 @@ class CompleterIT {
             }
         });
     private UnaryOperator<Answer> changeResponse = UnaryOperator.identity();
+    private Duration patience = Duration.ZERO;
     private Gateway gateway;
     private Consumer consumer;
 
@@ -83,7 +84,7 @@ class CompleterIT {
             }
             return path;
         });
-        consumer = gateway.client(Duration.ZERO).token(this::token).consume(subscription, (message, delivery) -> {
+        consumer = gateway.client(patience).token(this::token).consume(subscription, (message, delivery) -> {
             isSlot.set(true);
             calls.add(message.payload() + "@" + delivery.attempt());
             return handler.onMessage(message, delivery);
@@ -181,6 +182,49 @@ class CompleterIT {
 
         await().until(() -> queue.depth("g") == 0);
         assertEquals(JOBS + 1, calls.size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStopDoesNotUseItsPatienceToWaitForAToken(boolean batchAcks) throws IOException {
+        subscription = subscription.batchAcks(batchAcks);
+        patience = Duration.ofMinutes(2);
+        queue.pushAll(List.of(0));
+        consume((message, delivery) -> {
+            isProviderDown = true;
+            return null;
+        });
+        await().until(() -> isProviderDown);
+
+        await().until(CompletableFuture.runAsync(consumer::close)::isDone);
+
+        consumer.failure().ifPresent(failure -> assertEquals("the identity provider is down", failure.getMessage()));
+        assertEquals(1, queue.depth("g"));
+    }
+
+    @Test
+    void refusedFailuresHoldUpNoLaterJob() throws IOException {
+        int refused = 5;
+        subscription = subscription.concurrency(16);
+        patience = Duration.ofMinutes(2);
+        acksPass.complete(null);
+        consume((message, delivery) -> message.payload().equals("9") ? null : fail(message, delivery));
+        Queue<String> refusals = new ConcurrentLinkedQueue<>();
+        gateway.refuse(body -> Pattern.compile("job [0-4]").matcher(body).find() && refusals.add(body));
+
+        try {
+            for (int job = 0; job < refused; job++) {
+                String error = "job " + job;
+                queue.pushAll(List.of(job));
+                await().until(() -> refusals.stream().filter(body -> body.contains(error)).count() > 1);
+            }
+            queue.pushAll(List.of(8, 9));
+
+            await().untilAsserted(() -> assertEquals(List.of("1 java.io.IOException: job 8 00:10:00"), failures()));
+            await().until(() -> queue.depth("g"), depth -> depth == refused + 1);
+        } finally {
+            gateway.refuse(body -> false);
+        }
     }
 
     @Test
