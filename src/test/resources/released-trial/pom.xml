@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Programs that have found a difference in a release trial. The class Release builds them with 1.4.0. -->
+<!-- Programs that have found a difference in a release trial. The class Release builds them with 1.5.0. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <groupId>test</groupId><artifactId>trial</artifactId><version>1</version>

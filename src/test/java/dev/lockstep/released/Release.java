@@ -31,7 +31,7 @@ enum Release {
     static final String PROGRAMS = "programs";
     /** Only 1.3.0 builds these. */
     static final String LISTENERS = "listeners";
-    /** Only 1.4.0 builds these. */
+    /** Only 1.5.0 builds these. */
     static final String TRIAL = "trial";
 
     private static final Path PROJECT = Path.of(System.getProperty("test.project.directory"));
@@ -105,7 +105,7 @@ enum Release {
             checkOut(folder);
             List<String> applications = switch (this) {
                 case V1_3_0 -> List.of(PROGRAMS, LISTENERS);
-                case V1_4_0 -> List.of(PROGRAMS, TRIAL);
+                case V1_5_0 -> List.of(PROGRAMS, TRIAL);
                 default -> List.of(PROGRAMS);
             };
             for (String application : applications) {

@@ -24,6 +24,6 @@ class TrialProgramsIT {
     @ParameterizedTest
     @MethodSource("dev.lockstep.released.TrialProgram#all")
     void aProgramOfTheTrialWorksOnTodaysLibraries(TrialProgram program) throws Exception {
-        program.assertPrintsWhatIsExpected(Release.V1_4_0.upgradedClassPath(Release.TRIAL), SERVER, TestDatabase.ofTestServer());
+        program.assertPrintsWhatIsExpected(Release.V1_5_0.upgradedClassPath(Release.TRIAL), SERVER, TestDatabase.ofTestServer());
     }
 }
