@@ -26,7 +26,8 @@ enum Release {
     V1_2_0("1.2.0", "6006cda"),
     V1_3_0("1.3.0", "9c474c0"),
     V1_4_0("1.4.0", "b78bdee"),
-    V1_5_0("1.5.0", "36e1f465");
+    V1_5_0("1.5.0", "36e1f465"),
+    V1_6_0("1.6.0", "6e347c51");
 
     static final String PROGRAMS = "programs";
     /** Only 1.3.0 builds these. */
