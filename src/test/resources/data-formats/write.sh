@@ -1,10 +1,11 @@
 #!/bin/bash
 # write.sh URL FORMAT > format-FORMAT.sql: fills an empty server of a release, and dumps its database, which the PG… variables name.
+# write.sh URL FORMAT VERSION > release-VERSION.sql: the same for a later release of that format.
 #
 # The server needs the tenancy header, the encryption key 0101…01, and the beans of WriteBeans.java in a WAR called write.war.
 # From format 3 on, CLASSPATH names the release's JMS library and what that needs. From format 4 on, SERVER_PID names the server's JVM.
 set -euo pipefail
-H=$1 FORMAT=$2 TENANT=00000000-0000-0000-0000-000000000001
+H=$1 FORMAT=$2 VERSION=${3:-} TENANT=00000000-0000-0000-0000-000000000001
 call() { curl -sS --fail-with-body -H "x-queen-tenant: $TENANT" -H 'Content-Type: application/json' "$H/$1" "${@:2}"; }
 post() { call "api/v1/$1" -d "$2" "${@:3}" >&2; }
 field() { sed "s/.*\"$1\":\"\([^\"]*\)\".*/\1/"; }
@@ -60,6 +61,9 @@ fi
 if [ "$FORMAT" -ge 9 ]; then
   source "$(dirname "$0")/write-format-9.sh"
 fi
+if [ "$FORMAT" -ge 10 ] || [ "$VERSION" = 1.6.0 ]; then
+  source "$(dirname "$0")/write-1.6.0.sh"
+fi
 post system/kv-timers '{"timersFire":false}'
 if [ "$FORMAT" -ge 5 ]; then
   purge_a_bundle >&2
@@ -81,4 +85,4 @@ if [ "$FORMAT" -ge 5 ]; then
 fi
 
 echo "-- written at $(psql -Atc 'select now()')"
-pg_dump --inserts --no-owner --no-privileges | grep -vE '^(--|\\|$)'
+pg_dump --rows-per-insert=1000 --no-owner --no-privileges | grep -vE '^(--|\\|$)'

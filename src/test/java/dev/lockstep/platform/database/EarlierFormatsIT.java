@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,6 +48,17 @@ class EarlierFormatsIT {
     @ValueSource(ints = {3, 4, 5, 6, 7, 8, 9})
     void keepsEveryValueOfEveryRowOfLaterFormats(int format) {
         Map<String, String> before = load(format);
+
+        start("lockstep");
+
+        assertHas(before, "lockstep");
+    }
+
+    @Test
+    @Tag("release")
+    void keepsEveryValueOfEveryRowOfRelease16() {
+        ReleasedData.loadRelease("1.6.0", database);
+        Map<String, String> before = rowsOf("lockstep");
 
         start("lockstep");
 
@@ -175,11 +187,15 @@ class EarlierFormatsIT {
     /** Returns the rows of each table that has any, as JSON, without the count of their updates. */
     private Map<String, String> load(int format) {
         ReleasedData.load(format, database);
+        return rowsOf(ReleasedData.schemaOf(format));
+    }
+
+    private Map<String, String> rowsOf(String schema) {
         Map<String, String> rows = new TreeMap<>();
         database.texts(database.text("""
             select string_agg(format($$select %2$L || ' ' || jsonb_agg(to_jsonb(t) - 'changes') from %1$I.%2$I t having count(*) > 0$$,
                 schemaname, tablename), ' union all ')
-            from pg_tables where schemaname = ? and tablename <> 'flyway_schema_history'""", ReleasedData.schemaOf(format)))
+            from pg_tables where schemaname = ? and tablename <> 'flyway_schema_history'""", schema))
             .stream().map(line -> line.split(" ", 2)).forEach(table -> rows.put(table[0], table[1]));
         assertTrue(rows.size() >= 17, rows.keySet().toString());
         return rows;

@@ -135,6 +135,16 @@ class ReleasedDataIT {
         assertEquals(200, createWorkQueue());
     }
 
+    @Test
+    void opensRelease16() throws JMSException {
+        ReleasedData.loadRelease("1.6.0", database);
+        server.with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY).start();
+
+        clientsOfEachFormatGoOn(9);
+        new Release16Clients(broker, database).goOn();
+        assertEquals(200, createWorkQueue());
+    }
+
     private void clientsOfEachFormatGoOn(int format) throws JMSException {
         StoredKeys.assertAllAreCounted(http, database);
         clientsGoOn();
