@@ -14,19 +14,27 @@ import java.util.stream.Stream;
 /** Prints what the tests of this build have cost. The argument is the folder that has their reports and servers. */
 final class TestCosts {
     private static final int SHOWN = 10;
+    private static final String FORK = "it-\\d+|fork-.*";
     private static final String REPORT = ".*/TEST-[^/]*\\.xml";
-    /** A nested class counts for its outer class. On Payara, the kind of server follows the name. */
-    private static final Pattern TEST = Pattern.compile("<testcase [^>]*classname=\"[^\"]*\\.(\\w+)[^\"]*\" time=\"([\\d.]+)\"");
     private static final Pattern SUITE = Pattern.compile("<testsuite [^>]* time=\"([\\d.]+)\"");
 
     /** In milliseconds since the epoch. */
     private record Span(long start, long end) {
+        static Span of(Path file) throws IOException {
+            String[] times = read(file).split(" ", -1);
+            return new Span(Long.parseLong(times[0]), Long.parseLong(times[1]));
+        }
+
+        double seconds() {
+            return (end - start) / 1000.0;
+        }
+
         Span union(Span other) {
             return new Span(Math.min(start, other.start), Math.max(end, other.end));
         }
 
         void print(String name) {
-            System.out.printf("%6.0f s  %s%n", (end - start) / 1000.0, name);
+            System.out.printf("%6.0f s  %s%n", seconds(), name);
         }
     }
 
@@ -35,8 +43,9 @@ final class TestCosts {
     public static void main(String[] arguments) throws IOException {
         Path folder = Path.of(arguments[0]);
         Map<String, Double> seconds = new HashMap<>();
-        for (Path report : writtenByThisBuild(folder, "failsafe-reports", REPORT)) {
-            TEST.matcher(read(report)).results().forEach(test -> seconds.merge(test.group(1), Double.valueOf(test.group(2)), Double::sum));
+        // the test class ClassTimes writes these files
+        for (Path file : writtenByThisBuild(folder, FORK, ".*/class-times/.*")) {
+            seconds.merge(file.toFile().getName().replace("dev.lockstep.", ""), Span.of(file).seconds(), Double::sum);
         }
         if (seconds.isEmpty()) {
             return;
@@ -46,9 +55,12 @@ final class TestCosts {
             starts += read(log).lines().filter(line -> line.contains("Lockstep listens on")).count();
         }
         System.out.println("Starts and redeployments of Lockstep in the servers' logs: " + starts);
-        System.out.println("Slowest classes, without their set-up:");
-        seconds.entrySet().stream().sorted(Map.Entry.<String, Double>comparingByValue().reversed()).limit(SHOWN)
-            .forEach(entry -> System.out.printf("%6.0f s  %s%n", entry.getValue(), entry.getKey()));
+        List<String> costs = seconds.entrySet().stream().sorted(Map.Entry.<String, Double>comparingByValue().reversed())
+            .map(entry -> "%6.0f s  %s".formatted(entry.getValue(), entry.getKey())).toList();
+        Files.write(folder.resolve("test-costs.txt"), costs);
+        System.out.printf("The classes took %.0f s with their set-up. test-costs.txt lists all, and the slowest are:%n",
+            seconds.values().stream().mapToDouble(Double::doubleValue).sum());
+        costs.stream().limit(SHOWN).forEach(System.out::println);
         printWallTimes(folder);
     }
 
@@ -69,9 +81,8 @@ final class TestCosts {
     /** Returns the time span of each fork by the name of its folder. The test class {@code ForkTimes} writes the files. */
     private static Map<String, Span> forks(Path folder) throws IOException {
         Map<String, Span> forks = new TreeMap<>();
-        for (Path file : writtenByThisBuild(folder, "it-\\d+|fork-.*", ".*/fork-\\d+\\.times")) {
-            String[] times = read(file).split(" ", -1);
-            forks.merge(file.toFile().getParentFile().getName(), new Span(Long.parseLong(times[0]), Long.parseLong(times[1])), Span::union);
+        for (Path file : writtenByThisBuild(folder, FORK, ".*/fork-\\d+\\.times")) {
+            forks.merge(file.toFile().getParentFile().getName(), Span.of(file), Span::union);
         }
         return forks;
     }
