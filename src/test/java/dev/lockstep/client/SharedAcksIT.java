@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
@@ -51,6 +50,7 @@ class SharedAcksIT {
     private final Queue<String> requests = new ConcurrentLinkedQueue<>();
     private final Queue<Answer> responses = new ConcurrentLinkedQueue<>();
     private final CyclicBarrier together = new CyclicBarrier(SLOTS);
+    private final HeldAcks held = new HeldAcks(SLOTS);
     private final CompletableFuture<Void> batchesPass = new CompletableFuture<>();
     private LockstepClient client = new LockstepClient(Gateway.SERVER);
     private Subscription subscription = Subscription.to(queue.name(), "g").concurrency(SLOTS).leaseSeconds(300)
@@ -70,6 +70,7 @@ class SharedAcksIT {
     @AfterEach
     void stop() {
         batchesPass.complete(null);
+        held.release();
         together.reset();
         consumer.close();
         gateway.close();
@@ -102,9 +103,10 @@ class SharedAcksIT {
         client.apply(step);
     }
 
-    /** On an overloaded machine, slots that finish together may still miss each other. */
-    private void pushRoundsUntil(Callable<Boolean> isDone) {
-        queue.feedUntil(isDone, () -> push(SLOTS));
+    /** The first acks of all slots go in one call. */
+    private void pushAndShare(int jobs, boolean batchAcks) {
+        held.install(consumer, batchAcks);
+        push(jobs);
     }
 
     private static JsonNode results(Answer answer) {
@@ -143,7 +145,8 @@ class SharedAcksIT {
             }
             return null;
         });
-        pushRoundsUntil(() -> sharedSteps().stream().anyMatch(step -> step.findValues("dlq").stream().distinct().count() == 2));
+        pushAndShare(SLOTS, false);
+        await().until(() -> sharedSteps().stream().anyMatch(step -> step.findValues("dlq").stream().distinct().count() == 2));
 
         assertCalls(job -> 1);
         assertEquals(IntStream.range(0, pushed).filter(job -> job % 2 == 1).mapToObj(job -> job + " of " + job).sorted().toList(),
@@ -154,7 +157,8 @@ class SharedAcksIT {
     @Test
     void aSharedStepPopsForItsSlotsAndNoMore() throws IOException {
         consume((message, delivery) -> finishTogether());
-        queue.feedUntil(() -> responses.stream().anyMatch(answer -> poppedBy(answer) > 1), () -> push(4 * SLOTS));
+        pushAndShare(4 * SLOTS, false);
+        await().until(() -> responses.stream().anyMatch(answer -> poppedBy(answer) > 1));
 
         assertCalls(job -> 1);
         responses.forEach(answer -> assertTrue(poppedBy(answer) <= results(answer).size(), answer::body));
@@ -170,6 +174,7 @@ class SharedAcksIT {
         subscription = subscription.batchAcks(batchAcks);
         consume((message, delivery) -> {
             if (delivery.attempt() > 1) {
+                await().until(held::isReleased);
                 return null;
             }
             if (message.as(Integer.class) % SLOTS == SLOTS - 1) {
@@ -179,8 +184,9 @@ class SharedAcksIT {
             }
             return finishTogether();
         });
+        pushAndShare(SLOTS, batchAcks);
         // after the shared step is rejected, the lost job sends its own step, which is rejected too
-        pushRoundsUntil(() -> batchAcks
+        await().until(() -> batchAcks
             ? responses.stream().anyMatch(answer -> answer.body().contains("expired lease") && answer.body().contains("\"success\":true"))
             : responses.stream().filter(answer -> answer.body().contains("rejected_ack")).count() > pushed / SLOTS);
 
@@ -195,7 +201,8 @@ class SharedAcksIT {
         AtomicBoolean isLost = new AtomicBoolean();
         changeResponse = answer -> results(answer).size() > 1 && !isLost.getAndSet(true) ? new Answer(true, status, "") : answer;
         consume((message, delivery) -> finishTogether());
-        pushRoundsUntil(isLost::get);
+        pushAndShare(SLOTS, false);
+        await().until(isLost::get);
 
         assertCalls(job -> 1);
         assertEquals(List.of(), queue.deadLetters());
@@ -230,7 +237,8 @@ class SharedAcksIT {
     void jobsOfATraceThatIsNotSampledShareSteps() throws IOException {
         client = LockstepClient.builder(Gateway.SERVER).traceparent(() -> TRACE + "00").build();
         consume((message, delivery) -> finishTogether());
-        pushRoundsUntil(() -> !sharedSteps().isEmpty());
+        pushAndShare(SLOTS, false);
+        await().until(() -> !sharedSteps().isEmpty());
         assertCalls(job -> 1);
     }
 
