@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.lockstep.model.History.Consumers;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.TestDatabase;
+import dev.lockstep.testing.Tier;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,7 +28,7 @@ final class Histories {
     private static final Long SEED = Long.getLong("model.seed");
     private static final int STEPS = Integer.getInteger("model.steps", LONG ? 200 : 80);
     private static final boolean SHRINKS = Boolean.getBoolean("model.shrink");
-    private static final int SEEDS_OF_POPS = "default".equals(System.getProperty("test.tier")) ? 12 : 24;
+    private static final int SEEDS_OF_POPS = Tier.isQuick() ? 12 : 24;
     private static final int AT_ONCE = 6;
 
     private Histories() {}

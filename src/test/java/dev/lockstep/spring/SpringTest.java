@@ -1,11 +1,13 @@
 package dev.lockstep.spring;
 
+import dev.lockstep.testing.Tier;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.TestTemplate;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -17,7 +19,7 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 
 /**
- * A test that runs with each {@link BootVersion}; in the default tier only with the first. It has no parameters, and its class no
+ * A test that runs with each {@link BootVersion} before a release, and otherwise with the first. It has no parameters, and its class no
  * {@code @BeforeEach} or {@code @AfterEach}.
  */
 @Target(ElementType.METHOD)
@@ -28,6 +30,10 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
     BootVersion[] value() default {BootVersion.THREE, BootVersion.FOUR};
 
     final class Versions implements TestTemplateInvocationContextProvider {
+        /** CI runs these classes with both versions, because they cover what differs: Jackson, Hibernate, health and retries. */
+        private static final Set<Class<?>> DIFFERING = Set.of(SpringChangedPayloadsIT.class, SpringHibernateIT.class,
+            SpringLifecycleIT.class, SpringPayloadsIT.class, SpringRetriedIT.class, SpringTransactionsIT.class);
+
         @Override
         public boolean supportsTestTemplate(ExtensionContext context) {
             return true;
@@ -35,8 +41,9 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 
         @Override
         public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
+            boolean runsAll = Tier.includesRelease() || !Tier.isQuick() && DIFFERING.contains(context.getRequiredTestClass());
             return Stream.of(context.getRequiredTestMethod().getAnnotation(SpringTest.class).value())
-                .limit("default".equals(System.getProperty("test.tier")) ? 1 : Long.MAX_VALUE).map(Run::new);
+                .limit(runsAll ? Long.MAX_VALUE : 1).map(Run::new);
         }
     }
 
