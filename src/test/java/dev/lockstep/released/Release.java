@@ -7,6 +7,7 @@ import dev.lockstep.testing.LibrarySources;
 import dev.lockstep.testing.Maven;
 import dev.lockstep.testing.Programs;
 import dev.lockstep.testing.SharedFolder;
+import dev.lockstep.testing.Tier;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,9 +31,7 @@ enum Release {
     V1_6_0("1.6.0", "6e347c51");
 
     static final String PROGRAMS = "programs";
-    /** Only 1.3.0 builds these. */
     static final String LISTENERS = "listeners";
-    /** Only 1.5.0 builds these. */
     static final String TRIAL = "trial";
 
     private static final Path PROJECT = Path.of(System.getProperty("test.project.directory"));
@@ -49,9 +48,14 @@ enum Release {
         return values()[values().length - 1];
     }
 
-    /** The releases whose own libraries are tested: the oldest and the latest, and with {@code -Prelease} all. */
+    /** The releases whose own libraries are tested: the latest, and with {@code -Prelease} all. */
     static List<Release> tested() {
-        return "release".equals(System.getProperty("test.excluded")) ? List.of(values()[0], latest()) : List.of(values());
+        return Tier.includesRelease() ? List.of(values()) : List.of(latest());
+    }
+
+    /** CI builds only the latest release, which then compiles the applications of earlier ones too. */
+    Release orLatestInCi() {
+        return tested().contains(this) ? this : latest();
     }
 
     /** The classes of a folder of {@code src}. */
@@ -107,7 +111,7 @@ enum Release {
             List<String> applications = switch (this) {
                 case V1_3_0 -> List.of(PROGRAMS, LISTENERS);
                 case V1_5_0 -> List.of(PROGRAMS, TRIAL);
-                default -> List.of(PROGRAMS);
+                default -> this == latest() ? List.of(PROGRAMS, LISTENERS, TRIAL) : List.of(PROGRAMS);
             };
             for (String application : applications) {
                 Folders.delete(folder.resolve(application));

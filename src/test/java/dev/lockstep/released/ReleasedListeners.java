@@ -54,11 +54,11 @@ final class ReleasedListeners {
     }
 
     static ReleasedListeners onTodaysLibraries() throws IOException, InterruptedException {
-        return new ReleasedListeners(Optional.empty(), Release.V1_3_0.upgradedClassPath(Release.LISTENERS), ALL_JOBS);
+        return new ReleasedListeners(Optional.empty(), Release.V1_3_0.orLatestInCi().upgradedClassPath(Release.LISTENERS), ALL_JOBS);
     }
 
     static ReleasedListeners onVirtualThreads() throws IOException, InterruptedException {
-        return new ReleasedListeners(jdkWithVirtualThreads(), Release.V1_3_0.upgradedClassPath(Release.LISTENERS), ALL_JOBS);
+        return new ReleasedListeners(jdkWithVirtualThreads(), Release.V1_3_0.orLatestInCi().upgradedClassPath(Release.LISTENERS), ALL_JOBS);
     }
 
     /** Release 1.3.0 cancelled no SQL of a regular listener, and committed at an {@code InterruptedException}. */

@@ -41,16 +41,7 @@ class ReleasedProgramsIT {
     }
 
     static Stream<Arguments> programs() {
-        return programsOf(Release.tested().stream());
-    }
-
-    /** The programs of 1.3.0 are built anyway, with its listeners. */
-    static Stream<Arguments> upgradedPrograms() {
-        return programsOf(Stream.concat(Release.tested().stream(), Stream.of(Release.V1_3_0)).distinct());
-    }
-
-    private static Stream<Arguments> programsOf(Stream<Release> releases) {
-        return releases.flatMap(release -> ReleasedProgram.NAMES.stream().map(name -> Arguments.of(release, name)));
+        return Release.tested().stream().flatMap(release -> ReleasedProgram.NAMES.stream().map(name -> Arguments.of(release, name)));
     }
 
     @ParameterizedTest
@@ -60,7 +51,7 @@ class ReleasedProgramsIT {
     }
 
     @ParameterizedTest
-    @MethodSource("upgradedPrograms")
+    @MethodSource("programs")
     void itAlsoWorksOnTodaysLibraries(Release release, String name) throws Exception {
         assertWorks(release.upgradedClassPath(Release.PROGRAMS), name);
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.testing.ShortRun;
 import dev.lockstep.testing.TestDatabase;
+import dev.lockstep.testing.Tier;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -14,12 +15,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** A program that has found a difference between two releases. It prints what it observes in lines that begin with "= ". */
-record TrialProgram(String name) {
+record TrialProgram(String name, Path expected) {
     private static final Path EXPECTED = Release.sourcesOf(Release.TRIAL).resolve("expected");
 
-    static List<TrialProgram> all() throws IOException {
-        try (Stream<Path> files = Files.list(EXPECTED)) {
-            return files.sorted().map(file -> new TrialProgram(file.toFile().getName().replace(".txt", ""))).toList();
+    /** CI leaves out the programs of earlier trials, whose output is in the subfolder {@code earlier}. */
+    static List<TrialProgram> tested() throws IOException {
+        try (Stream<Path> files = Files.walk(EXPECTED, Tier.includesRelease() ? 2 : 1)) {
+            return files.filter(Files::isRegularFile).sorted()
+                .map(file -> new TrialProgram(file.toFile().getName().replace(".txt", ""), file)).toList();
         }
     }
 
@@ -37,7 +40,11 @@ record TrialProgram(String name) {
         }
         String output = Files.readString(log);
         assertEquals(0, process.exitValue(), output);
-        assertEquals(Files.readAllLines(EXPECTED.resolve(name + ".txt")), output.lines().filter(line -> line.startsWith("= ")).toList(),
-            "see " + log);
+        assertEquals(Files.readAllLines(expected), output.lines().filter(line -> line.startsWith("= ")).toList(), "see " + log);
+    }
+
+    @Override
+    public String toString() {
+        return name;
     }
 }

@@ -22,8 +22,9 @@ class TrialProgramsIT {
     }
 
     @ParameterizedTest
-    @MethodSource("dev.lockstep.released.TrialProgram#all")
+    @MethodSource("dev.lockstep.released.TrialProgram#tested")
     void aProgramOfTheTrialWorksOnTodaysLibraries(TrialProgram program) throws Exception {
-        program.assertPrintsWhatIsExpected(Release.V1_5_0.upgradedClassPath(Release.TRIAL), SERVER, TestDatabase.ofTestServer());
+        String classPath = Release.V1_5_0.orLatestInCi().upgradedClassPath(Release.TRIAL);
+        program.assertPrintsWhatIsExpected(classPath, SERVER, TestDatabase.ofTestServer());
     }
 }
