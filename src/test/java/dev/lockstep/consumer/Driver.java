@@ -35,6 +35,11 @@ public interface Driver {
 
     List<Variant> variants();
 
+    /** Whether a variant differs from others only in a framework. CI leaves it to the release command. */
+    default boolean isRepetition(Variant variant) {
+        return false;
+    }
+
     /** Part of the error of a job that returns null. */
     default String errorOfNullResult() {
         return "no result";

@@ -26,6 +26,12 @@ final class HandlerDriver extends DeployedDriver {
             regular.with(Trait.TIMEOUT), plain.with(Trait.PREFETCH, Trait.TIMEOUT), lists.with(Trait.TIMEOUT));
     }
 
+    /** Lists run with JPA on an ordered queue, and with JDBC on a work queue. */
+    @Override
+    public boolean isRepetition(Variant variant) {
+        return variant.has(Trait.LISTS) && !variant.has(Trait.TIMEOUT) && variant.has(Trait.JPA) != variant.has(Trait.ORDERED);
+    }
+
     @Override
     public AutoCloseable start(Variant variant, Settings settings) {
         run(settings.queue(), settings.concurrency());

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.lockstep.consumer.job.JobRow;
+import dev.lockstep.testing.Tier;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +47,7 @@ public final class Variants {
         Stream.of(drivers).forEach(driver -> driver.database().execute(JobRow.TABLE));
         Pattern chosen = Pattern.compile(System.getProperty("consumers", ""));
         return new Variants(Stream.of(drivers).flatMap(driver -> driver.variants().stream().map(variant -> new Choice(driver, variant)))
+            .filter(choice -> Tier.includesRelease() || !choice.driver().isRepetition(choice.variant()))
             .filter(choice -> chosen.matcher(choice.toString()).find()), false);
     }
 

@@ -69,6 +69,12 @@ public final class SpringDriver implements Driver, AutoCloseable {
         return all;
     }
 
+    /** The client's variants cover batched acks and both kinds of queue. So JPA runs on an ordered queue, and the rest on a work queue. */
+    @Override
+    public boolean isRepetition(Variant variant) {
+        return variant.has(Trait.BATCH_ACKS) || variant.has(Trait.JPA) != variant.has(Trait.ORDERED);
+    }
+
     @Override
     public AutoCloseable start(Variant variant, Settings settings) {
         Listener declared = listener(!variant.has(Trait.TRANSACTIONAL) ? "regular"
