@@ -9,6 +9,7 @@ import dev.lockstep.testing.BackgroundJobs;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.StepRequest;
 import dev.lockstep.testing.TestDatabase;
+import dev.lockstep.testing.Tier;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -18,10 +19,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Calls and retention of a work queue read no more rows with 40,000 troubled jobs than with 16,000. */
 interface BadDays {
@@ -59,8 +61,17 @@ interface BadDays {
     /** Makes PostgreSQL add up what the server has read. */
     void flushCounts();
 
+    /** CI takes one day, because each needs two large backlogs. */
+    static List<Day> days() {
+        return Tier.includesRelease() ? List.of(Day.values()) : List.of(Day.RETRIES_ARE_DUE);
+    }
+
+    static List<Day> daysOfRetention() {
+        return Tier.includesRelease() ? List.of(Day.RETRIES_WAIT, Day.JOBS_ARE_LEASED, Day.LEASES_HAVE_EXPIRED) : List.of(Day.RETRIES_WAIT);
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("dev.lockstep.platform.database.BadDays#days")
     default void theCallsOfAWorkQueueReadAsManyRowsOnAWorseDay(Day day) throws SQLException {
         assertSame(rowsOfCalls(day, FEW, Map.of(), ""), rowsOfCalls(day, MORE, Map.of(), ""));
     }
@@ -68,6 +79,7 @@ interface BadDays {
     @ParameterizedTest
     @CsvSource({"RETRIES_ARE_DUE, maxLeased", "LEASES_HAVE_EXPIRED, rateLimit",
         "RETRIES_ARE_DUE, filter", "A_BACKLOG_OF_THREE_PRIORITIES_WAITS, filter"})
+    @Tag("release")
     default void soDoThoseWithALimitOrAFilter(Day day, String option) throws SQLException {
         Map<String, Object> limit = option.equals("filter") ? Map.of() : Map.of(option, 1000);
         String filter = option.equals("filter") ? "&where=data%3D1" : "";
@@ -76,7 +88,7 @@ interface BadDays {
 
     /** Retention holds the lock of the partition, for which pushes wait. */
     @ParameterizedTest
-    @EnumSource(names = {"RETRIES_WAIT", "JOBS_ARE_LEASED", "LEASES_HAVE_EXPIRED"})
+    @MethodSource("dev.lockstep.platform.database.BadDays#daysOfRetention")
     default void retentionReadsFewOfTheOpenMessages(Day day) {
         String queue = queueOn(day, MORE, Map.of(), "");
         // only the first message is old, so that one transaction has all the work

@@ -8,6 +8,7 @@ import dev.lockstep.jobs.TestJobs;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.TestDatabase;
+import dev.lockstep.testing.Tier;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -30,7 +31,7 @@ interface JobsAmongMany {
     @ValueSource(booleans = {true, false})
     default void theCallsForAJobReadAsFewRowsAmongManyAsAmongFew(boolean ordered) {
         long amongFew = rowsOfCalls(backlog(100, ordered));
-        long amongMany = rowsOfCalls(backlog(100_000, ordered));
+        long amongMany = rowsOfCalls(backlog(Tier.includesRelease() ? 100_000 : 3000, ordered));
 
         // the refills of pops read a few rows meanwhile
         assertTrue(amongFew >= 2 * ROUNDS && amongMany <= amongFew + ROUNDS, amongFew + " rows among few, and " + amongMany);
