@@ -70,6 +70,7 @@ public final class HiddenFields {
     /** Says that the value of the field would be lost, and what to do. */
     public static String loss(Field field) {
         return "the value of " + field.getDeclaringClass().getName() + "." + field.getName() + " would be lost. Give the field a getter of "
-            + "its name or @JsonProperty; to leave it out, make it transient or add @JsonIgnore";
+            + "its name or @JsonProperty; to leave it out, make it transient or add @JsonIgnore. Before you add these annotations on "
+            + "WildFly, set resteasy.preferJacksonOverJsonB to false in web.xml, if your resources use JSON-B";
     }
 }

@@ -64,7 +64,7 @@ public final class Json {
             return json;
         }
         try {
-            return value == null ? NULL : new Json(WriteLosses.write(mapper, value));
+            return value == null ? NULL : new Json(WriteLosses.write(ForeignMappings.addTo(mapper), value));
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("cannot be written as JSON: " + value.getClass().getName() + ": " + e.getOriginalMessage(),
                 e);
@@ -152,11 +152,12 @@ public final class Json {
         return (T) read(type, mapper);
     }
 
-    private Object read(Type type, ObjectMapper mapper) {
+    private Object read(Type type, ObjectMapper given) {
+        ObjectMapper mapper = ForeignMappings.addTo(given);
         try (JsonParser parser = ReadLosses.parser(mapper, text)) {
             return mapper.readValue(parser, mapper.constructType(type));
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("cannot be read as " + type.getTypeName() + ": " + ReadFailures.describe(e), e);
+            throw new IllegalArgumentException("cannot be read as " + type.getTypeName() + ": " + ReadFailure.of(e, text).describe(), e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -74,7 +74,7 @@ final class Mappers {
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-            .addModules(WriteLosses.module(), new ReadLosses());
+            .addModules(WriteLosses.module(), new ReadLosses(), new ForeignModule());
         addIfPresent(() -> JavaTime.addTo(mapper));
         addIfPresent(() -> Optionals.addTo(mapper));
         return mapper.build();

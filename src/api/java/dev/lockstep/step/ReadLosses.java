@@ -81,7 +81,7 @@ final class ReadLosses extends SimpleModule {
                                              String name) throws IOException {
             for (Field field : hidden.getOrDefault(bean instanceof Class<?> type ? type : bean.getClass(), List.of())) {
                 if (field.getName().equals(name) && !parser.hasToken(JsonToken.VALUE_NULL)) {
-                    throw new ReadFailures.Explained(parser, HiddenFields.loss(field));
+                    throw new ReadFailure.Explained(parser, HiddenFields.loss(field));
                 }
             }
             return false;

@@ -55,6 +55,11 @@ public final class Typos {
         }
     }
 
+    /** Reports a setting that has no effect. {@code meant} is a known one that resembles it. */
+    public static void reportUnknown(String setting, Optional<String> meant) {
+        warn(setting + " is unknown, and Lockstep ignores it" + meant.map(known -> ". Did you mean " + known + "?").orElse(""));
+    }
+
     /** Counts the letters that are missing, added, wrong, or swapped with the next one. */
     public static int slips(String a, String b) {
         int[][] slips = new int[a.length() + 1][b.length() + 1];
@@ -72,7 +77,7 @@ public final class Typos {
         return slips[a.length()][b.length()];
     }
 
-    private static void warn(String text) {
+    static void warn(String text) {
         String warning = MistypedName.visible(text);
         if (LOGGED.size() < MAX_WARNINGS && LOGGED.add(warning)) {
             LOG.log(System.Logger.Level.WARNING, warning);

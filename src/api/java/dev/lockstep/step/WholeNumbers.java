@@ -68,7 +68,7 @@ final class WholeNumbers extends JsonParserDelegate {
     }
 
     private IOException doesNotFit() {
-        return new ReadFailures.Explained(this, "the number does not fit into a whole number of this type");
+        return new ReadFailure.Explained(this, "the number does not fit into a whole number of this type");
     }
 
     private static final class Checking extends DelegatingDeserializer {

@@ -60,7 +60,7 @@ final class ApplicationCodec implements PayloadCodecs.Codec, AutoCloseable {
         try {
             return converter.get().read(json, type);
         } catch (Exception e) {
-            throw new IllegalArgumentException("cannot be read as " + type.getTypeName() + ": " + PayloadConverters.describe(e), e);
+            throw new IllegalArgumentException("cannot be read as " + type.getTypeName() + ": " + PayloadConverters.describe(e, json), e);
         }
     }
 

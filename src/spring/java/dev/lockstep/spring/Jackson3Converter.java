@@ -1,6 +1,7 @@
 package dev.lockstep.spring;
 
 import dev.lockstep.internal.HiddenFields;
+import dev.lockstep.step.ReadFailure;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Type;
@@ -23,6 +24,7 @@ import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.deser.BeanDeserializerBuilder;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
 import tools.jackson.databind.exc.MismatchedInputException;
+import tools.jackson.databind.exc.ValueInstantiationException;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.json.JsonMapper;
@@ -35,16 +37,19 @@ import tools.jackson.databind.ser.ValueSerializerModifier;
 record Jackson3Converter(JsonMapper mapper) implements AdjustableConverter {
     static @Nullable PayloadConverter find(BeanFactory beans) {
         JsonMapper mapper = beans.getBeanProvider(JsonMapper.class).getIfAvailable();
-        return mapper == null ? null : new Jackson3Converter(Jackson2Trees.addTo(mapper));
+        return mapper == null ? null : new Jackson3Converter(Jackson3ForeignModule.addTo(mapper));
     }
 
-    static Optional<MappingFailure> failure(Throwable thrown) {
-        if (!(thrown instanceof JacksonException failure)) {
+    /** Empty unless Jackson 3 has thrown it. */
+    static Optional<ReadFailure> failure(Throwable thrown, String json) {
+        if (!(thrown instanceof JacksonException mapping)) {
             return Optional.empty();
         }
-        return Optional.of(new MappingFailure(thrown, failure.getPath().stream()
-            .map(step -> new MappingFailure.Place(step.from(), step.getPropertyName(), step.getDescription())).toList(),
-            thrown instanceof MismatchedInputException mismatch ? mismatch.getTargetType() : null));
+        Class<?> target = thrown instanceof MismatchedInputException mismatch ? mismatch.getTargetType()
+            : thrown instanceof ValueInstantiationException refused && refused.getType() != null ? refused.getType().getRawClass() : null;
+        ReadFailure failure = new ReadFailure(thrown, mapping.getOriginalMessage(), target, json);
+        mapping.getPath().forEach(step -> failure.addToPath(step.from(), step.getPropertyName(), step.getIndex()));
+        return Optional.of(failure);
     }
 
     @Override

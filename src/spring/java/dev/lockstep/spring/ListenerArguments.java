@@ -187,7 +187,7 @@ final class ListenerArguments {
             return type == Json.class ? Json.ofPayload(Json.checked(message.payload())) : payloads.read(message.payload(), type);
         } catch (Exception e) {
             throw new IllegalArgumentException("the payload cannot be read as " + type.getTypeName() + ": "
-                + PayloadConverters.describe(e), e);
+                + PayloadConverters.describe(e, message.payload()), e);
         }
     }
 }

@@ -3,11 +3,13 @@ package dev.lockstep.spring;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.lockstep.step.Json;
+import dev.lockstep.step.ReadFailure;
 import java.lang.reflect.Type;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.util.ClassUtils;
 
 /** Finds the application's JSON mapper: of Jackson 3 as in Spring Boot 4, or of Jackson 2. Without any, it takes Lockstep's own. */
@@ -15,6 +17,9 @@ import org.springframework.util.ClassUtils;
 final class PayloadConverters {
     private static final boolean HAS_JACKSON_3 =
         ClassUtils.isPresent("tools.jackson.databind.json.JsonMapper", PayloadConverters.class.getClassLoader());
+    private static final String FEATURES = "spring.jackson.deserialization.";
+    private static final String JACKSON_2_FEATURES =
+        String.valueOf(SpringBootVersion.getVersion()).startsWith("3.") ? FEATURES : "spring.jackson2.deserialization.";
 
     private PayloadConverters() {
     }
@@ -31,10 +36,16 @@ final class PayloadConverters {
     }
 
     /** Why a payload cannot be read. Not the exception's message, which quotes values: some who see errors may not see payloads. */
-    static String describe(Exception failure) {
-        Throwable cause = failure.getCause() instanceof JsonProcessingException inner ? inner : failure;
-        return Jackson2Converter.failure(cause).or(() -> HAS_JACKSON_3 ? Jackson3Converter.failure(cause) : Optional.empty())
-            .map(MappingFailure::describe).orElse(cause.getClass().getSimpleName());
+    static String describe(Exception failure, String json) {
+        return Causes.of(failure).flatMap(cause -> describeOfJackson(cause, json).stream()).findFirst()
+            .orElse(failure.getClass().getSimpleName());
+    }
+
+    private static Optional<String> describeOfJackson(Throwable thrown, String json) {
+        if (thrown instanceof JsonProcessingException two) {
+            return Optional.of(ReadFailure.of(two, json).describeWithProperties(JACKSON_2_FEATURES));
+        }
+        return HAS_JACKSON_3 ? Jackson3Converter.failure(thrown, json).map(one -> one.describeWithProperties(FEATURES)) : Optional.empty();
     }
 
     record Standard() implements PayloadConverter {

@@ -41,6 +41,7 @@ class JavaExcerptTest {
                 "docs/spring-shop/pom.xml", "src/test/java/dev/lockstep/documents/recipes", "src/test/java/dev/lockstep/consumer/server",
                 "src/test/java/dev/lockstep/client/SubscriptionTest.java", "src/test/java/dev/lockstep/spring/SpringRegularIT.java",
                 "src/test/java/dev/lockstep/jobs/ClientJobsIT.java", "src/test/java/dev/lockstep/spring/SpringRecipesIT.java",
+                "src/test/java/dev/lockstep/worker/setup/Users.java", "src/test/java/dev/lockstep/worker/setup/JsonHabitsIT.java",
                 "src/test/java/dev/lockstep/client/OrdersExample.java", "src/test/java/dev/lockstep/spring/SpringExamplesIT.java",
                 "src/test/java/dev/lockstep/spring/SpringChangedPayloadsIT.java", "src/test/resources/spring/RetriedTransfers.java",
                 "src/test/java/dev/lockstep/spring/SpringHibernateIT.java", "src/test/java/dev/lockstep/spring/SpringStoppingIT.java")

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.lockstep.step.ChangedPayloads;
 import dev.lockstep.step.Json;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.TestQueue;
@@ -108,6 +109,22 @@ class SpringChangedPayloadsIT extends OnSharedServer {
                 assertEquals(new Compatible.Order(7, null, true), mapper.read(mapper.write(new Order(7, true)), Compatible.Order.class));
                 assertEquals(new Order(7, true), mapper.read(mapper.write(new Compatible.Order(7, "Ada", true)), Order.class));
             }
+        }
+    }
+
+    @SpringTest
+    void constructorsOverflowsAndSubtypesAreExplained() {
+        try (ConfigurableApplicationContext context = application.withoutDatabase().start()) {
+            ChangedPayloads.assertExplained();
+        }
+    }
+
+    @SpringTest(BootVersion.FOUR)
+    void jackson2HasPropertiesOfItsOwn() {
+        String property = "spring.jackson2.deserialization.fail-on-unknown-properties";
+        try (ConfigurableApplicationContext context = new Application().withoutDatabase().using("Jackson2").with(property, true).start()) {
+            Application.assertSays(property + "=false",
+                assertThrows(IllegalArgumentException.class, () -> Json.ofPayload(new Json("{\"note\":7}")).as(Order.class)));
         }
     }
 }

@@ -9,14 +9,22 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import dev.lockstep.step.Json;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.Timer;
+import dev.lockstep.testing.TypoLog;
 import dev.lockstep.worker.spi.Message;
 import dev.lockstep.worker.spi.UnreadablePayloadException;
+import jakarta.json.JsonArray;
+import jakarta.json.JsonObject;
+import jakarta.json.bind.annotation.JsonbTransient;
+import java.io.StringReader;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -29,9 +37,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
+import org.json.JSONObject;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.util.ClassUtils;
+import tools.jackson.databind.JacksonModule;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.std.ToStringSerializer;
 
 /** What {@code Message.as}, {@code Push.to}, {@code Step.push} and {@code Timer.schedule} do with Spring Boot's mapper. */
 class SpringPayloadsIT extends OnSharedServer {
@@ -257,5 +269,46 @@ class SpringPayloadsIT extends OnSharedServer {
     void soItIsWithJackson2InSpringBoot4() {
         with(application("Jackson2"), () -> assertReads("+02:00", false));
         with(application("Jackson2").with("spring.jackson2.deserialization.accept-float-as-int", true), () -> assertReads("+02:00", true));
+    }
+
+    record Trees(JsonObject a, JsonArray b, ObjectNode c, Json d, JSONObject e) {
+    }
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+    @JsonTypeName("typed")
+    record Typed(JsonObject body) {
+    }
+
+    record Login(@JsonbTransient String hash) {
+    }
+
+    @SpringTest
+    void treesStayJsonAndJsonBGetsAWarning() throws Exception {
+        String text = "{\"a\":{\"total\":0.123456789012345678900},\"b\":[\"x\",null],\"c\":{\"n\":1},\"d\":[2.50],\"e\":{\"n\":1.5}}";
+        TypoLog log = new TypoLog();
+        for (String jackson : isBoot4() ? List.of("Jackson", "Jackson2") : List.of("Jackson")) {
+            try (ConfigurableApplicationContext context = application(jackson).start()) {
+                PayloadConverter converter = context.getBean(PayloadConverter.class);
+                assertEquals(text, converter.write(jakarta.json.Json.createReader(new StringReader(text)).readObject()));
+                assertEquals(text, converter.write(converter.read(text, Trees.class)));
+                WRITERS.forEach(writer -> assertEquals(text, writer.apply(read(text, Trees.class))));
+                assertEquals(text, read("{\"body\":" + text + ",\"type\":\"typed\"}", Typed.class).body().toString());
+                assertThrows(UnreadablePayloadException.class, () -> read("[]", JsonObject.class));
+                assertEquals("{\"hash\":\"h\"}", converter.write(new Login("h")));
+                log.assertWarnings("$Login: @JsonbTransient on hash.");
+            }
+        }
+    }
+
+    static class TreesAsStrings {
+        @Bean
+        JacksonModule trees() {
+            return new SimpleModule().addSerializer(JSONObject.class, ToStringSerializer.instance);
+        }
+    }
+
+    @SpringTest(BootVersion.FOUR)
+    void theApplicationsOwnModuleForATreeComesFirst() {
+        with(application("Jackson"), () -> assertEquals("\"{}\"", WRITERS.get(0).apply(new JSONObject())), TreesAsStrings.class);
     }
 }

@@ -40,4 +40,9 @@ class ReadFailuresTest {
     void readsAMissingPrimitiveAsItsDefault() {
         assertEquals(new Order(7, false, null), new Json("{\"id\":7}").as(Order.class));
     }
+
+    @Test
+    void explainsOtherChanges() {
+        ChangedPayloads.assertExplained();
+    }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.testkit;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -272,8 +273,8 @@ public final class TestedLockstep {
         if (response.statusCode() >= 400 && response.statusCode() != 404) {
             throw new AssertionError(call + " answered " + response.statusCode() + " " + new String(response.body(), StandardCharsets.UTF_8));
         }
-        try {
-            return JSON.readTree(response.body());
+        try (JsonParser parser = new ExactNumbers(JSON.createParser(response.body()))) {
+            return parser.nextToken() == null ? JSON.missingNode() : JSON.readTree(parser);
         } catch (IOException e) {
             throw new UncheckedIOException(call, e);
         }
