@@ -8,6 +8,7 @@ import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.input.Booleans;
+import dev.lockstep.platform.input.LenientFlag;
 import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.json.KnownNames;
 import dev.lockstep.platform.json.WireTime;
@@ -157,7 +158,8 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
 
     /** The same request with the sizes left to the server that the query does not name, if it asks for that. */
     public PopRequest withAutopilot(UnaryOperator<String> query) {
-        return !isTrue(query.apply("autopilot")) ? this : sized(text(query, "batch").isEmpty() ? AUTOPILOT_BATCH : batch, partitions,
+        boolean isOn = LenientFlag.isSet("autopilot", query.apply("autopilot"));
+        return !isOn ? this : sized(text(query, "batch").isEmpty() ? AUTOPILOT_BATCH : batch, partitions,
             text(query, "partitions").isEmpty() ? Autopilot.CHOOSES_PARTITIONS : Autopilot.WITH_GIVEN_PARTITIONS);
     }
 

@@ -5,6 +5,7 @@ import dev.lockstep.platform.Names;
 import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.idempotency.IdempotentCalls;
 import dev.lockstep.platform.input.Destructive;
+import dev.lockstep.platform.input.LenientFlag;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
@@ -59,7 +60,7 @@ public class JobResource {
     @QueueFrom(Source.PATH)
     public JobCalls.Cancelled cancel(@Encoded @PathParam("queue") String queue, @Encoded @PathParam("transactionId") String transactionId,
         @QueryParam("partition") @Nullable String partition, @QueryParam("abort") @Nullable String abort) {
-        Removal removal = "true".equals(abort) ? Removal.Abort.now() : new Removal.Cancel();
+        Removal removal = LenientFlag.isSet("abort", abort) ? Removal.Abort.now() : new Removal.Cancel();
         return jobs.cancel(name(queue, partition, transactionId), removal, idempotent.key(null, 200));
     }
 

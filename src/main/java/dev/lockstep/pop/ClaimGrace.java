@@ -1,11 +1,10 @@
 package dev.lockstep.pop;
 
 import java.time.Duration;
-import java.util.Objects;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** Decides how long a pop waits beyond its timeout for a lease that is being claimed for it. */
 @NullMarked
@@ -20,9 +19,9 @@ final class ClaimGrace {
     private ClaimGrace() {
     }
 
-    /** Ignores a preference that it cannot read, as the RFC demands. */
-    static Duration of(@Nullable String preferences, long timeoutMillis) {
-        Matcher wait = WAIT.matcher(Objects.requireNonNullElse(preferences, ""));
+    /** Joins the lines of the header, and ignores a preference that it cannot read, as the RFC demands. */
+    static Duration of(List<String> lines, long timeoutMillis) {
+        Matcher wait = WAIT.matcher(String.join(",", lines));
         Duration offered = wait.find() ? Duration.ofSeconds(Long.parseLong(wait.group(1))).minusMillis(timeoutMillis) : USUAL;
         return offered.compareTo(USUAL) > 0 ? offered : USUAL;
     }

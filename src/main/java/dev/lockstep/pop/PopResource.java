@@ -44,6 +44,7 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -250,7 +251,8 @@ public class PopResource {
     }
 
     private void park(WaitingPop pop, AsyncResponse response, ClientConnection connection, Runnable atTimeout) {
-        Duration grace = ClaimGrace.of(CurrentRequest.http().getHeader(ClaimGrace.HEADER), pop.request().timeoutMillis());
+        List<String> preferences = Collections.list(CurrentRequest.http().getHeaders(ClaimGrace.HEADER));
+        Duration grace = ClaimGrace.of(preferences, pop.request().timeoutMillis());
         respondAtTimeout(response, () -> waiting.timeOut(pop, grace, () -> {
             if (!response.isDone()) {
                 atTimeout.run();

@@ -40,6 +40,7 @@ import org.springframework.util.StringUtils;
 public class LockstepAutoConfiguration {
     @Bean
     static BeanHooks lockstepBeanHooks(ConfigurableListableBeanFactory beans, Environment environment) {
+        UnknownSettings.check(environment);
         return new BeanHooks(beans, environment);
     }
 

@@ -10,7 +10,7 @@ import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The properties {@code lockstep.*}. An unknown property fails the startup.
+ * The properties {@code lockstep.*}. An unknown property fails the startup. A mistyped variable or system property gets a warning.
  *
  * @param url Address of the server, or of several nodes of one database.
  * @param token Token for a server that requires one. It needs consume for listeners, and read-write to create or change a queue.

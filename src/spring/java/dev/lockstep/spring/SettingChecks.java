@@ -38,7 +38,7 @@ final class SettingChecks {
         }
     }
 
-    private static Stream<String> names(PropertySource<?> source) {
+    static Stream<String> names(PropertySource<?> source) {
         return source instanceof EnumerablePropertySource<?> listed ? Stream.of(listed.getPropertyNames()) : Stream.empty();
     }
 }

@@ -144,4 +144,14 @@ class AbortIT {
             assertEquals(outcomes.get(1).equals("true") ? "finished" : "cancelled", outcomes.get(0));
         }
     }
+
+    @ParameterizedTest
+    @CsvSource({"True, cancelled, false", "1, cancelled, false", "False, running, false", "'', running, false", "yes, running, true"})
+    void readsAbortLikeOtherBooleans(String value, String outcome, boolean warns) {
+        TestJobs jobs = TestJobs.create(broker, false).push("a");
+        jobs.pop();
+        JsonNode response = broker.http().delete(jobs.path("a?abort=" + value)).json();
+        assertEquals(outcome, response.path("outcome").asText());
+        assertEquals(warns, response.at("/warnings/0").asText().startsWith("abort"), response::toString);
+    }
 }

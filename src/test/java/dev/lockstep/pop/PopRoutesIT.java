@@ -3,9 +3,11 @@ package dev.lockstep.pop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.HttpLine;
 import dev.lockstep.testing.LockstepArchive;
+import dev.lockstep.testing.TestQueue;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -91,5 +93,13 @@ class PopRoutesIT {
         try (HttpLine line = HttpLine.to(Integer.getInteger("test.http.port")).get(path)) {
             assertEquals(204, line.response().status());
         }
+    }
+
+    @Test
+    void warnsOfAnAutopilotThatIsNoBoolean() {
+        String queue = new TestQueue().name();
+        assertEquals("autopilot 'on' is no boolean and counts as false; use true or false",
+            Broker.ofTestServer().pop(queue, "autopilot=on").header("x-lockstep-warning"));
+        assertEquals("", Broker.ofTestServer().pop(queue, "autopilot=True").header("x-lockstep-warning"));
     }
 }

@@ -13,6 +13,7 @@ import dev.lockstep.testing.TestQueue;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
@@ -21,6 +22,7 @@ import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A waiting pop reaches its timeout while the server is claiming messages for it. A trigger holds the claim up. */
@@ -34,6 +36,7 @@ class SlowClaimsIT {
     private final Broker broker = Broker.ofTestServer();
     private final TestDatabase database = TestDatabase.ofTestServer();
     private final SqlSession holder = SqlSession.open();
+    private Map<String, String> headers = Map.of();
     private CompletableFuture<Response> pop;
     /** A pop of an empty queue, which ends after the timeout of {@link #pop}. */
     private CompletableFuture<Response> clock;
@@ -85,6 +88,17 @@ class SlowClaimsIT {
     }
 
     @Test
+    @Tag("release")
+    void aPopWaitsAsLongAsItsSecondPreferLineSays() throws Exception {
+        headers = Map.of("Prefer", "handling=lenient\nwait=60");
+        holdClaim(new TestQueue("ordered", false), "return null", false, LONGER_THAN_A_LEASE_IS_AWAITED);
+        assertEquals(204, await(clock).status());
+        holder.rollback();
+
+        assertEquals(List.of("first"), TestQueue.payloads(Broker.messages(await(pop))));
+    }
+
+    @Test
     void aPopIsAnsweredIfItsClaimFails() throws Exception {
         TestQueue queue = new TestQueue();
         holdClaim(queue, "raise exception 'no claim'", true, 0);
@@ -113,7 +127,8 @@ class SlowClaimsIT {
             .formatted(afterwards, partitionId));
         holder.run("select pg_advisory_xact_lock(6465)");
 
-        pop = broker.popAsync(queue.name(), WAIT + TIMEOUT_MILLIS + "&autoAck=" + autoAck);
+        String path = "/api/v1/pop/queue/" + queue.name() + "?" + WAIT + TIMEOUT_MILLIS + "&autoAck=" + autoAck;
+        pop = broker.http().sendAsync("GET", path, null, headers);
         Awaitility.await("the pop to wait").pollInterval(Duration.ofMillis(10)).until(() -> broker.waitingPops(queue.name()) == 1);
         clock = broker.popAsync(empty.name(), WAIT + (TIMEOUT_MILLIS + clockLagMillis));
         queue.pushAll(List.of("first", "second"));

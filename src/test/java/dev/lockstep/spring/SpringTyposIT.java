@@ -7,7 +7,13 @@ import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.TypoLog;
 import dev.lockstep.worker.spi.QueueDefinition;
 import dev.lockstep.worker.spi.Scheduled;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.MutablePropertySources;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /** A setting that is valid but probably mistyped gets one warning, and keeps its meaning. */
 class SpringTyposIT extends OnSharedServer {
@@ -51,5 +57,24 @@ class SpringTyposIT extends OnSharedServer {
             context.getBean(LockstepClient.class).deleteSchedule(name + ", yearly");
             log.assertWarnings();
         }
+    }
+
+    @SpringTest
+    void warnsOfMistypedVariablesAndSystemPropertiesButNotOfThoseForOthers() {
+        Map<String, Object> variables = Stream.of("LISTENER_CONCURENCY", "LISTENER_THREADS", "TOKN", "LISTENER_LEASE_SECONDS",
+                "LISTENER_MESSAGESPERTRANSACTION", "RECORDING_STRICT", "PORT", "PG_URL", "SERVICE_HOST", "LISTENER_SLOTS")
+            .collect(Collectors.toMap(suffix -> "LOCKSTEP_" + suffix, suffix -> "1"));
+        variables.put("LOCKSTEP_URL_0", Application.SERVER);
+        Map<String, Object> properties = Map.of("lockstep.listner.lease-ahead", "1", "lockstep.listener.retry.delay", "1s",
+            "lockstep.listener.autoStartup", "1", "lockstep.archive", "1");
+        application.withoutDatabase().with("lockstep.listener.concurrency", "${LOCKSTEP_LISTENER_SLOTS:2}").initializedBy(context -> {
+            MutablePropertySources sources = context.getEnvironment().getPropertySources();
+            sources.replace("systemEnvironment", new SystemEnvironmentPropertySource("systemEnvironment", variables));
+            sources.replace("systemProperties", new MapPropertySource("systemProperties", properties));
+        });
+        TypoLog log = new TypoLog();
+        application.start().close();
+        log.assertWarnings("LOCKSTEP_LISTENER_CONCURENCY is unknown, and Lockstep ignores it. Did you mean LOCKSTEP_LISTENER_CONCURRENCY?",
+            "LOCKSTEP_LISTENER_THREADS", "LOCKSTEP_TOKEN?", "lockstep.listener.lease-ahead?", "lockstep.listener.retry-delay?");
     }
 }

@@ -15,10 +15,12 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
  * An HTTP client for tests. A body may be text or bytes, which are sent as they are, a stream, which is sent in chunks without a length,
- * or anything that Jackson can write. Paths are sent as they are, so encode them if necessary.
+ * or anything that Jackson can write. Paths are sent as they are, so encode them if necessary. A header is sent once for
+ * each line of its value.
  */
 public final class Http {
     private static final HttpClient SHARED = client();
@@ -119,7 +121,11 @@ public final class Http {
         if (token != null) {
             request.setHeader("Authorization", "Bearer " + token);
         }
-        headers.forEach(request::setHeader);
+        headers.forEach((name, value) -> {
+            String[] lines = value.split("\n");
+            request.setHeader(name, lines[0]);
+            Stream.of(lines).skip(1).forEach(line -> request.header(name, line));
+        });
         return request.build();
     }
 
