@@ -92,6 +92,7 @@ paths:
         - {$ref: '#/components/parameters/query.partitions'}
         - {$ref: '#/components/parameters/query.wait'}
         - {$ref: '#/components/parameters/query.timeout'}
+        - {$ref: '#/components/parameters/header.Prefer'}
         - {$ref: '#/components/parameters/query.autoAck'}
         - {$ref: '#/components/parameters/query.leaseSeconds'}
         - {$ref: '#/components/parameters/query.subscriptionMode'}
@@ -116,6 +117,7 @@ paths:
         - {$ref: '#/components/parameters/query.batch'}
         - {$ref: '#/components/parameters/query.wait'}
         - {$ref: '#/components/parameters/query.timeout'}
+        - {$ref: '#/components/parameters/header.Prefer'}
         - {$ref: '#/components/parameters/query.autoAck'}
         - {$ref: '#/components/parameters/query.leaseSeconds'}
         - {$ref: '#/components/parameters/query.subscriptionMode'}
@@ -689,7 +691,7 @@ paths:
         - {name: consumerGroup, in: query, description: This group's only, schema: {type: string}}
         - {name: partition, in: query, description: This partition only, schema: {type: string}}
         - {name: reason, in: query, description: This reason only; /api/v1/dlq/reasons lists them, schema: {type: string}}
-        - {name: errorContains, in: query, description: Only errors with this plain text; case-sensitive, schema: {type: string}}
+        - {name: errorContains, in: query, description: Only those with this plain text in the error or its causes; case-sensitive, schema: {type: string}}
         - {name: from, in: query, description: Failed at or after, schema: {type: string, format: date-time}}
         - {name: to, in: query, description: Failed before, schema: {type: string, format: date-time}}
       responses:
@@ -704,7 +706,7 @@ paths:
         - {name: consumerGroup, in: query, description: This group's only, schema: {type: string}}
         - {name: partition, in: query, description: This partition only, schema: {type: string}}
         - {name: reason, in: query, description: This reason only, schema: {type: string}}
-        - {name: errorContains, in: query, description: Only errors with this plain text; case-sensitive, schema: {type: string}}
+        - {name: errorContains, in: query, description: Only those with this plain text in the error or its causes; case-sensitive, schema: {type: string}}
         - {name: from, in: query, description: Failed at or after, schema: {type: string, format: date-time}}
         - {name: to, in: query, description: Failed before, schema: {type: string, format: date-time}}
       responses:
@@ -720,7 +722,7 @@ paths:
         - {name: consumerGroup, in: query, description: This group's only, schema: {type: string}}
         - {name: partition, in: query, description: This partition only, schema: {type: string}}
         - {name: reason, in: query, description: This reason only; /api/v1/dlq/reasons lists them, schema: {type: string}}
-        - {name: errorContains, in: query, description: Only errors with this plain text; case-sensitive, schema: {type: string}}
+        - {name: errorContains, in: query, description: Only those with this plain text in the error or its causes; case-sensitive, schema: {type: string}}
         - {name: from, in: query, description: Failed at or after, schema: {type: string, format: date-time}}
         - {name: to, in: query, description: Failed before, schema: {type: string, format: date-time}}
       responses:
@@ -764,7 +766,7 @@ paths:
         - {name: consumerGroup, in: query, description: This group's only, schema: {type: string}}
         - {name: partition, in: query, description: This partition only, schema: {type: string}}
         - {name: reason, in: query, description: This reason only, schema: {type: string}}
-        - {name: errorContains, in: query, description: Only errors with this plain text; case-sensitive, schema: {type: string}}
+        - {name: errorContains, in: query, description: Only those with this plain text in the error or its causes; case-sensitive, schema: {type: string}}
         - {name: from, in: query, description: Failed at or after, schema: {type: string, format: date-time}}
         - {name: to, in: query, description: Failed before, schema: {type: string, format: date-time}}
       responses: {}
@@ -1646,6 +1648,9 @@ components:
       {name: limit, in: query, description: The maximum number; outside the route's limits the nearest limit counts,
        schema: {type: integer, minimum: 1}, example: 10}
     query.offset: {name: offset, in: query, description: How many to skip, schema: {type: integer, default: 0, minimum: 0}}
+    header.Prefer:
+      {name: Prefer, in: header, description: 'With wait=SECONDS, how long the whole pop may take if a lease is being committed at its timeout',
+       schema: {type: string}, example: wait=40}
     header.traceparent:
       {name: traceparent, in: header, description: 'W3C trace context, stored with the messages; an invalid one is ignored',
        schema: {type: string}, example: 00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01}
@@ -2092,7 +2097,7 @@ components:
               consumerGroup: {type: string, description: This group's only}
               partition: {type: string, description: This partition only}
               reason: {type: string, description: This reason only; /api/v1/dlq/reasons lists them}
-              errorContains: {type: string, minLength: 1, description: Only errors with this plain text; case-sensitive}
+              errorContains: {type: string, minLength: 1, description: Only those with this plain text in the error or its causes; case-sensitive}
               from: {type: string, format: date-time, description: Failed at or after}
               to: {type: string, format: date-time, description: Failed before}
               ids: {type: array, items: {type: string, format: uuid}, minItems: 1, maxItems: 1000, description: These only}
@@ -3625,7 +3630,7 @@ components:
           description: >-
             In upper or lower case. `failed` delivers the message again while the queue's retryLimit lasts and then dead-letters it,
             `retry` delivers it again without counting, `dlq` dead-letters it at once. Any other value means completed
-        error: {type: [string, 'null'], description: Why it failed; a dead letter keeps it}
+        error: {type: [string, 'null'], description: 'Why it failed; a dead letter keeps it. What follows a line `[causes]` is kept as its errorDetail'}
     AckOne:
       allOf:
         - {$ref: '#/components/schemas/AckItem'}
@@ -4033,7 +4038,7 @@ components:
         offset: {type: integer, description: Of the message that failed}
         attempt: {type: integer, description: How often it had failed}
         at: {$ref: '#/components/schemas/Instant'}
-        detail: {type: [string, 'null'], description: "The first frames of a handler's exception"}
+        detail: {type: [string, 'null'], description: "The causes of the error, and the first frames of a handler's exception"}
     PartitionView:
       type: object
       required: [partitionId, queue, partition, logStart, nextOffset, groups]
@@ -4190,7 +4195,7 @@ components:
         expiresAt: {$ref: '#/components/schemas/Instant'}
         onlyGroup: {type: [string, 'null'], description: 'The one group that gets it, because its dead letter was replayed for that group'}
         errorMessage: {type: [string, 'null'], description: 'Of its newest dead letter. This field and the following ones only for a single message'}
-        errorDetail: {type: [string, 'null'], description: "The first frames of a handler's exception"}
+        errorDetail: {type: [string, 'null'], description: "The causes of the error, and the first frames of a handler's exception"}
         retryCount: {type: integer}
         queueConfig: {$ref: '#/components/schemas/QueueOptions'}
         mode: {$ref: '#/components/schemas/ReadersMode'}

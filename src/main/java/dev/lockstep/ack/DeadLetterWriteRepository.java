@@ -7,6 +7,7 @@ import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
+import dev.lockstep.step.AckError;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Set;
@@ -37,9 +38,10 @@ public class DeadLetterWriteRepository extends PipelineRepository {
                      coalesce(o.error, f.error, l.later_errors[array_position(l.later_offsets, a.message_offset)]))
                  else coalesce(a.error, o.error, f.error, nullif(a.skip_reason, ''),
                      case when a.skip_reason is null then 'Retries exhausted' else 'Skipped' end) end,
-            case when a.error is null or w.is_of_pop then coalesce(o.detail, f.detail) else w.detail end, a.skip_reason, a.retry_count
-        from (select ?::boolean as is_of_pop, ?::text as detail) w
-        cross join unnest(?, ?, ?, ?, ?, ?, ?) as a (partition_id, message_offset, consumer_group, error, skip_reason, retry_count, payload)
+            case when a.error is null or w.is_of_pop then coalesce(o.detail, f.detail) else a.detail end, a.skip_reason, a.retry_count
+        from (select ?::boolean as is_of_pop) w
+        cross join unnest(?, ?, ?, ?, ?, ?, ?, ?)
+            as a (partition_id, message_offset, consumer_group, error, detail, skip_reason, retry_count, payload)
         cross join lateral (
             select * from lockstep.message where partition_id = a.partition_id and message_offset = a.message_offset offset 0) m
         cross join lateral %1$s p
@@ -86,9 +88,11 @@ public class DeadLetterWriteRepository extends PipelineRepository {
      */
     public static void add(Pipeline pipeline, List<DeadLettered> all, @Nullable String detail, boolean isOfPop) {
         if (!all.isEmpty()) {
-            pipeline.update(ADD_DEAD_LETTERS, isOfPop, detail, SqlArray.bigints(all, one -> one.cursor().partitionId()),
+            List<AckError> reports = all.stream().map(one -> AckError.read(one.error())).toList();
+            pipeline.update(ADD_DEAD_LETTERS, isOfPop, SqlArray.bigints(all, one -> one.cursor().partitionId()),
                 SqlArray.bigints(all, DeadLettered::offset), SqlArray.texts(all, one -> one.cursor().group()),
-                SqlArray.texts(all, DeadLettered::error), SqlArray.texts(all, DeadLettered::skipReason),
+                SqlArray.texts(reports, AckError::error), SqlArray.texts(reports, report -> report.causesOr(detail)),
+                SqlArray.texts(all, DeadLettered::skipReason),
                 SqlArray.bigints(all, DeadLettered::retryCount), SqlArray.texts(all, DeadLettered::decryptedPayload));
         }
     }

@@ -9,6 +9,7 @@ import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.SqlArray;
+import dev.lockstep.step.AckError;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -52,7 +53,7 @@ public class FailureRepository extends PipelineRepository {
             offset ? limit ?
             for update of f skip locked)""".formatted(Newest.of("lockstep.cursor", "partition_id, consumer_group", "f.partition_id, f.consumer_group"));
 
-    private record Detailed<T>(T failure, String detail) {
+    private record Detailed<T>(T failure, String error, String detail) {
     }
 
     /** Adds the statements that write the failures of acks, if there are any. Their cursors are locked. */
@@ -61,7 +62,10 @@ public class FailureRepository extends PipelineRepository {
         Map<String, List<DeadLettered>> deadByDetail = new LinkedHashMap<>();
         for (AckDecision decision : acks) {
             deadByDetail.computeIfAbsent(decision.detail(), any -> new ArrayList<>()).addAll(decision.deadLetters());
-            decision.retried().forEach(message -> failed.put(message.cursor(), new Detailed<>(message, decision.detail())));
+            decision.retried().forEach(message -> {
+                AckError report = AckError.read(message.error());
+                failed.put(message.cursor(), new Detailed<>(message, report.error(), report.causesOr(decision.detail())));
+            });
         }
         deadByDetail.forEach((detail, dead) -> DeadLetterWriteRepository.add(pipeline, dead, detail, false));
         DeadMarkRepository.add(pipeline, acks.stream().flatMap(AckDecision::givenUp).toList());
@@ -69,7 +73,7 @@ public class FailureRepository extends PipelineRepository {
             Collection<Detailed<Retried>> rows = failed.values();
             pipeline.update(ADD_FAILED_ATTEMPTS, SqlArray.bigints(rows, row -> row.failure().cursor().partitionId()),
                 SqlArray.texts(rows, row -> row.failure().cursor().group()), SqlArray.bigints(rows, row -> row.failure().offset()),
-                SqlArray.bigints(rows, row -> row.failure().attempt()), SqlArray.texts(rows, row -> cut(row.failure().error())),
+                SqlArray.bigints(rows, row -> row.failure().attempt()), SqlArray.texts(rows, row -> cut(row.error())),
                 SqlArray.texts(rows, Detailed::detail));
         }
     }

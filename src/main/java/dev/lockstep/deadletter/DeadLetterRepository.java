@@ -111,6 +111,11 @@ public class DeadLetterRepository extends PipelineRepository {
         order by 2 desc, 1
         limit ?""".formatted(ReasonAddresses.uncut("regexp_replace(d.error, '\\n\\s+(Detail:|at) [^\\n]*', '', 'g')"));
 
+    /** The detail has the causes between the frames of a stack trace, which do not count. Only a likely match pays for removing them. */
+    private static final String CONTAINS = """
+        (strpos(d.error, ?) > 0
+         or strpos(d.detail, ?) > 0 and strpos(regexp_replace(d.detail, '^(at .*[0-9][)]$|Caused by: )', '', 'gn'), ?) > 0)""";
+
     private static final String COUNT_BY_QUEUE = """
         select q.name, count(*) as dead_letters
         from lockstep.queue q
@@ -122,7 +127,7 @@ public class DeadLetterRepository extends PipelineRepository {
      * Which dead letters are asked for; null = all. {@code from} is inclusive and {@code to} exclusive, both by the time of failure.
      *
      * @param reason as {@link DeadLetterReasons} has it
-     * @param errorContains plain text that the error must contain
+     * @param errorContains plain text that the error or one of its causes must contain
      * @param after only those that come later in the order of their failures
      */
     record Filter(String queue, String group, String partition, String reason, String errorContains, Instant from, Instant to,
@@ -157,7 +162,7 @@ public class DeadLetterRepository extends PipelineRepository {
                 ReasonCode.filter(conditions, reason);
             }
             return conditions.and("q.name = ?", queue).and("d.consumer_group = ?", group).and("p.name = ?", partition)
-                .and("d.failed_at >= ?", from).and("d.failed_at < ?", to).and("strpos(d.error, ?) > 0", errorContains);
+                .and("d.failed_at >= ?", from).and("d.failed_at < ?", to).and(CONTAINS, errorContains, errorContains, errorContains);
         }
     }
 

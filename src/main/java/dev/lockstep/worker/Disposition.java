@@ -1,11 +1,11 @@
 package dev.lockstep.worker;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.platform.database.DatabaseException;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.SecondDataSource;
 import dev.lockstep.step.Ack;
+import dev.lockstep.step.AckError;
 import dev.lockstep.step.KeyOperation;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepRefusedException;
@@ -15,6 +15,7 @@ import jakarta.transaction.RollbackException;
 import jakarta.transaction.SystemException;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -167,15 +168,14 @@ public record Disposition(Action action, long delayMillis, String reason, boolea
         return failure == null ? null : frames(failure);
     }
 
-    /** The first frames of an exception and of its causes. From one of Jackson on, their messages are left out: they quote the payload. */
+    /** The causes of an exception, with the first frames of the outer ones. */
     private static String frames(Throwable thrown) {
         StringBuilder frames = new StringBuilder();
         Throwable cause = thrown;
-        boolean quotes = false;
-        for (int i = 0; i < MAX_CAUSES && cause != null; i++) {
-            quotes |= cause instanceof JsonProcessingException;
-            frames.append(i == 0 ? "" : "Caused by: " + (quotes ? cause.getClass().getName() : cut(String.valueOf(cause))) + "\n");
-            Arrays.stream(cause.getStackTrace()).limit(MAX_FRAMES)
+        List<String> causes = AckError.causesOf(thrown);
+        for (int i = 0; i <= causes.size() && cause != null; i++) {
+            frames.append(i == 0 ? "" : causes.get(i - 1) + "\n");
+            Arrays.stream(cause.getStackTrace()).limit(i < MAX_CAUSES ? MAX_FRAMES : 0)
                 .forEach(frame -> frames.append("at ").append(frame.getClassName()).append('.').append(frame.getMethodName()).append('(')
                     .append(frame.getFileName()).append(':').append(frame.getLineNumber()).append(")\n"));
             cause = cause.getCause();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.JsonSyntaxException;
 import dev.lockstep.platform.database.DatabaseException;
 import dev.lockstep.step.Json;
 import dev.lockstep.worker.Disposition.Action;
@@ -12,12 +13,17 @@ import dev.lockstep.worker.HandlerPlan.RetryRule;
 import dev.lockstep.worker.spi.DeadLettered;
 import dev.lockstep.worker.spi.FailureClassifier;
 import dev.lockstep.worker.spi.HandlerResult;
+import jakarta.json.JsonException;
+import jakarta.json.bind.JsonbException;
 import jakarta.transaction.RollbackException;
+import java.net.ConnectException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
+import org.json.JSONException;
 import org.junit.jupiter.api.Test;
+import tools.jackson.core.exc.StreamReadException;
 
 class DispositionTest {
     private static final RetryRule PLAN = new RetryRule(100, 3, 1000, List.of(ArithmeticException.class));
@@ -149,5 +155,25 @@ class DispositionTest {
         String reason = of(HandlerResult.deadLetter("a\0b" + "x".repeat(5000))).reason();
         assertTrue(reason.startsWith("a bx"));
         assertEquals(2000, reason.length());
+    }
+
+    @Test
+    void recordsADeepCause() {
+        Throwable thrown = new ConnectException("refused");
+        for (int i = 0; i < 8; i++) {
+            thrown = new IllegalStateException("layer " + i, thrown);
+        }
+        String detail = Disposition.failed("failed", thrown, PLAN, 1).detail();
+        assertTrue(detail.contains("Caused by: java.net.ConnectException: refused"), detail);
+    }
+
+    @Test
+    void recordsNoTextOfAMappingFailureThatAWrapperRepeats() {
+        for (Throwable mapping : List.of(new com.fasterxml.jackson.core.JsonParseException("secret"), new JsonbException("secret"),
+                new JsonException("secret"), new JsonSyntaxException("secret"), new JSONException("secret"),
+                new StreamReadException(null, "secret"))) {
+            String detail = Disposition.failed("failed", new IllegalStateException("own", new RuntimeException(mapping)), PLAN, 1).detail();
+            assertTrue(detail.contains(mapping.getClass().getName()) && !detail.contains("secret"), detail);
+        }
     }
 }

@@ -8,6 +8,7 @@ import dev.lockstep.jms.broker.TaskGroup;
 import dev.lockstep.jms.broker.Transport;
 import dev.lockstep.jms.message.Failures;
 import dev.lockstep.jms.message.JmsMessage;
+import dev.lockstep.step.AckError;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -227,7 +228,7 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
             Provider.LOG.log(System.Logger.Level.WARNING, "A listener of " + source.destination() + " failed", e);
             Optional<JMSException> denied = Failures.missingRight(e);
             if (session.acknowledgesItself()) {
-                session.rollBack(denied.isPresent() ? null : e.toString());
+                session.rollBack(denied.isPresent() ? null : AckError.write(e.toString(), e));
             }
             if (denied.isPresent()) {
                 throw denied.get();
