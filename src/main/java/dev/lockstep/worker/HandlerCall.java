@@ -148,6 +148,12 @@ final class HandlerCall {
             .orElseGet(() -> dispositionOf(thrown));
     }
 
+    /** For a commit that has failed after the step. That had locked the messages, so an expired lease is no excuse. */
+    Disposition dispositionOfCommit(RuntimeException thrown) {
+        return Disposition.ofDatabase(thrown)
+            .orElseGet(() -> Disposition.of(thrown, plan.retry(), application.classifier(), countedAttempt(), isStopping()));
+    }
+
     /** For a handler that is still running at its timeout. */
     Disposition timeOut(Throwable timeout) {
         return isStopping() ? Disposition.abandoned("stopped: " + timeout.getMessage()) : failed(timeout.getMessage(), timeout);

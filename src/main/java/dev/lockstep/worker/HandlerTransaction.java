@@ -31,6 +31,8 @@ final class HandlerTransaction {
         ROLLED_BACK,
         /** It rolled back before the step was tried. */
         FAILED_IN_FLUSH,
+        /** It rolled back after the step was applied. */
+        FAILED_IN_COMMIT,
         /** The {@link Deadline} settles the messages, because the call or its rollback has hung. */
         TAKEN_OVER
     }
@@ -47,6 +49,7 @@ final class HandlerTransaction {
     private volatile Optional<Disposition> rollingBack = Optional.empty();
     private final AtomicBoolean hasSettler = new AtomicBoolean();
     private boolean isFlushing;
+    private boolean hasAppliedStep;
     /** True from the end of the step until the commit has succeeded. */
     private volatile boolean isCommitting;
     private volatile boolean isUnanswered;
@@ -67,7 +70,7 @@ final class HandlerTransaction {
         if (!call.state().finish() || hasSettler.getAndSet(true)) {
             return new Attempt(Outcome.TAKEN_OVER, disposition);
         }
-        Outcome ofFailure = isFlushing ? Outcome.FAILED_IN_FLUSH : Outcome.ROLLED_BACK;
+        Outcome ofFailure = isFlushing ? Outcome.FAILED_IN_FLUSH : hasAppliedStep ? Outcome.FAILED_IN_COMMIT : Outcome.ROLLED_BACK;
         return new Attempt(disposition.keepsWork() ? Outcome.COMMITTED : ofFailure, disposition);
     }
 
@@ -127,9 +130,12 @@ final class HandlerTransaction {
                 // the server had to guess the outcome, and has updated the caches according to that guess
                 application.evictCaches();
             }
-            return failureOfStep.orElseGet(() ->
-                rollBack(isCutOff ? Disposition.excused(e) : ofFlush(e).orElseGet(() -> call.dispositionOfStep(e))));
+            return failureOfStep.orElseGet(() -> rollBack(isCutOff ? Disposition.excused(e) : dispositionOf(e)));
         }
+    }
+
+    private Disposition dispositionOf(RuntimeException ofCommit) {
+        return hasAppliedStep ? call.dispositionOfCommit(ofCommit) : ofFlush(ofCommit).orElseGet(() -> call.dispositionOfStep(ofCommit));
     }
 
     /** No commit was sent yet, so the outcome of a deadlock or a lost connection is known. */
@@ -147,6 +153,7 @@ final class HandlerTransaction {
         isFlushing = false;
         try {
             step.run();
+            hasAppliedStep = true;
             isCommitting = true;
         } catch (RuntimeException e) {
             failureOfStep = Optional.of(prepareRollback(call.dispositionOfStep(e)));

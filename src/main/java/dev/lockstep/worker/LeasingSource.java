@@ -167,7 +167,8 @@ final class LeasingSource implements MessageSource {
             // an aborted job must not run again
             List<HeldMessage> lost = buffer.findLost(messages);
             lost.forEach(held -> HandlerCall.logLostLease(worker.plan(), held));
-            releases.release(lost, Duration.ZERO);
+            // a release would undo the attempt of an expired lease, and the jobs would form the same list again
+            buffer.forget(lost);
             buffer.repeatAlone(messages.stream().filter(held -> !lost.contains(held)).toList());
             worker.wake(messages.size() - 1);
         } else {

@@ -2,6 +2,7 @@ package dev.lockstep.worker;
 
 import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.internal.CallState;
+import dev.lockstep.worker.UncountedFailures.LateFailures;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
@@ -17,6 +18,8 @@ interface RunningHandler {
     Completer completer();
 
     PrefetchBuffer buffer();
+
+    LateFailures lateFailures();
 
     /** Whether the next message may be taken. */
     boolean isWorking();

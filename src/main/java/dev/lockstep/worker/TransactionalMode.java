@@ -17,6 +17,7 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -61,6 +62,12 @@ public class TransactionalMode {
         try {
             Object key = transaction.key();
             HandlerCall call = worker.call(taken.messages(), state, () -> transaction.isCurrent(key));
+            Optional<Disposition> earlier = worker.lateFailures().takeBefore(call);
+            if (earlier.isPresent()) {
+                transaction.rollBack();
+                ending = undo(releases, call, earlier.get());
+                return;
+            }
             HandlerTransaction work = new HandlerTransaction(call, key,
                 new HandlerTransaction.Services(transaction, settlements, beforeCommit, detours, uncounted, this::reserve));
             Deadline deadline = new Deadline(state, transaction.timeout(worker.plan().timeout()), transaction.rollbackDelay(),
@@ -82,6 +89,7 @@ public class TransactionalMode {
                 case COMMITTED -> reportCommit(worker, work, call, attempt.disposition());
                 case ROLLED_BACK -> undo(releases, call, attempt.disposition());
                 case FAILED_IN_FLUSH -> undo(releases, call, checkMarkers(call, attempt.disposition()));
+                case FAILED_IN_COMMIT -> undoCommit(worker, releases, call, attempt.disposition());
                 case TAKEN_OVER -> ending;
             };
         } catch (RuntimeException | Error e) {
@@ -166,8 +174,24 @@ public class TransactionalMode {
         }
     }
 
+    private Ending undoCommit(RunningHandler worker, LeaseReleases releases, HandlerCall call, Disposition disposition) {
+        if (!call.held().isShared()) {
+            return undo(releases, call, disposition);
+        }
+        return undo(releases, call, disposition, why -> {
+            worker.lateFailures().add(call, disposition);
+            releases.awaitRedelivery(call.held());
+            call.reportAbandoned(Disposition.abandoned(why), "its commit has outlasted the lease, and its failure counts later");
+            return Ending.after(Duration.ZERO);
+        });
+    }
+
     /** Settles the messages of a call whose work is rolled back, at the same attempt. */
     private Ending undo(LeaseReleases releases, HandlerCall call, Disposition disposition) {
+        return undo(releases, call, disposition, why -> abandon(releases, call, disposition, why, true));
+    }
+
+    private Ending undo(LeaseReleases releases, HandlerCall call, Disposition disposition, Function<String, Ending> ifAckIsRejected) {
         if (call.hasSeveral()) {
             call.reportSplit(disposition);
             return new Assignment.Split();
@@ -186,8 +210,11 @@ public class TransactionalMode {
                 }
                 return report(call, disposition, outcome.get());
             } catch (RuntimeException e) {
+                if (Disposition.isRejectedAck(e)) {
+                    return ifAckIsRejected.apply(Disposition.text(e));
+                }
                 if (tries == MAX_TRIES || !DatabaseFailure.of(e).isOutage()) {
-                    return abandon(releases, call, disposition, Disposition.text(e), Disposition.isRejectedAck(e));
+                    return abandon(releases, call, disposition, Disposition.text(e), false);
                 }
             }
         }

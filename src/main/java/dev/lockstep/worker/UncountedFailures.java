@@ -3,6 +3,8 @@ package dev.lockstep.worker;
 import dev.lockstep.hold.HeldMessage;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,6 +19,30 @@ public class UncountedFailures {
     private record MessageKey(String group, long partitionId, long offset) {
         static MessageKey of(HeldMessage held) {
             return new MessageKey(held.group(), held.partitionId(), held.message().offset());
+        }
+    }
+
+    /**
+     * The failures of one handler's commits that have outlasted their lease, which cannot be renewed while a commit locks the message. Each
+     * is counted at the next delivery, in place of a call. Otherwise such a job would never reach the retry limit.
+     */
+    static final class LateFailures {
+        private record Late(int attempt, Disposition failure) {
+        }
+
+        private final Map<UUID, Late> byMessage = new ConcurrentHashMap<>();
+
+        void add(HandlerCall call, Disposition failure) {
+            if (byMessage.size() >= MAX_MESSAGES) {
+                byMessage.clear();
+            }
+            byMessage.put(call.held().message().id(), new Late(call.attempt(), failure));
+        }
+
+        /** Removes the failure of an earlier attempt. After a seek, the attempts begin anew. */
+        Optional<Disposition> takeBefore(HandlerCall call) {
+            return Optional.ofNullable(byMessage.remove(call.held().message().id())).filter(late -> late.attempt() < call.attempt())
+                .map(Late::failure);
         }
     }
 

@@ -9,6 +9,7 @@ import dev.lockstep.internal.SequentialHandler;
 import dev.lockstep.platform.error.FailureLog;
 import dev.lockstep.platform.error.LogText;
 import dev.lockstep.platform.health.DeploymentState;
+import dev.lockstep.worker.UncountedFailures.LateFailures;
 import dev.lockstep.worker.spi.DeployedHandler;
 import dev.lockstep.worker.spi.HandlerRegistration.Selecting;
 import java.util.List;
@@ -36,6 +37,7 @@ final class Worker implements RunningHandler {
     private final HandlerQueue queue;
     private final Services services;
     private final PrefetchBuffer buffer;
+    private final LateFailures lateFailures = new LateFailures();
     private final LeaseReleases releases;
     private final MessageDispatcher dispatcher;
     private final boolean isSequential;
@@ -106,6 +108,11 @@ final class Worker implements RunningHandler {
     @Override
     public PrefetchBuffer buffer() {
         return buffer;
+    }
+
+    @Override
+    public LateFailures lateFailures() {
+        return lateFailures;
     }
 
     boolean isStarted() {

@@ -6,6 +6,7 @@ public interface ConsumerContract extends
     AttemptCases,
     BackoffCases,
     CallbackCases,
+    EndingCases,
     OrderCases,
     OutageCases,
     OutcomeCases,

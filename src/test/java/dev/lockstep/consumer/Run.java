@@ -46,6 +46,7 @@ public final class Run implements AutoCloseable {
     /** Longer than any wait, so that a lease that is left behind fails the case. */
     private int leaseSeconds = 300;
     private int pushed;
+    private LockstepClient clientOfConsumer;
     private AutoCloseable consumer;
 
     Run(Driver driver, Variant variant) {
@@ -88,8 +89,16 @@ public final class Run implements AutoCloseable {
         return this;
     }
 
+    /** Gives the consumer of a {@link RemoteDriver} another client. */
+    Run through(LockstepClient other) {
+        clientOfConsumer = other;
+        return this;
+    }
+
     Run start() throws Exception {
-        consumer = driver.start(variant, new Driver.Settings(queue, group, concurrency, leaseSeconds));
+        Driver.Settings settings = new Driver.Settings(queue, group, concurrency, leaseSeconds);
+        consumer = clientOfConsumer == null ? driver.start(variant, settings)
+            : ((RemoteDriver) driver).start(variant, settings, clientOfConsumer);
         return this;
     }
 
@@ -192,6 +201,18 @@ public final class Run implements AutoCloseable {
     /** Waits until each message is completed or dead. */
     Run awaitSettled() {
         await().untilAsserted(() -> assertEquals(0, pending(), () -> "pending after the calls " + calls()));
+        return this;
+    }
+
+    /** Like {@link #awaitSettled}, but fails as soon as a job has had more calls. */
+    Run awaitSettledWithin(int callsOfEachJob) {
+        await().until(() -> {
+            boolean isSettled = pending() == 0;
+            List<String> calls = calls();
+            assertTrue(calls.stream().collect(Collectors.groupingBy(call -> call.split("@")[0])).values().stream()
+                .allMatch(ofJob -> ofJob.size() <= callsOfEachJob), () -> "too many calls: " + calls);
+            return isSettled;
+        });
         return this;
     }
 
