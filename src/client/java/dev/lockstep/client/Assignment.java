@@ -88,7 +88,12 @@ final class Assignment {
     void noteEndOfCall() {
         if (lease.acksRuns() && (notBegun.isEmpty() || isOutOfTime())) {
             buffer.noteDuration((context.prefetch().now() - begunAt) / (run.size() - notBegun.size()));
+            noteEndOfRun();
         }
+    }
+
+    private void noteEndOfRun() {
+        buffer.noteEndOfRun(run.size() - notBegun.size(), run.size());
     }
 
     /** Sets what {@link #endRunAt} does for the finished jobs. */
@@ -194,6 +199,9 @@ final class Assignment {
     /** Does nothing if another thread has taken over. */
     void releaseRest() {
         if (slot.isOfThisThread() && !unsettled.isEmpty()) {
+            if (hasRest()) {
+                noteEndOfRun();
+            }
             context.releases().release(unsettled);
             buffer.drop(slot, unsettled);
         }

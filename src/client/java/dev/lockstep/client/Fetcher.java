@@ -36,7 +36,7 @@ final class Fetcher {
 
     /** Returns whether it has got messages. */
     boolean pop(Sizes sizes) throws IOException, InterruptedException {
-        String path = context.subscription().popPath(sizes.batch(), sizes.partitions(), WAIT) + "&perPartition=" + sizes.perPartition();
+        String path = context.subscription().popPath(sizes, WAIT);
         HttpResponse<String> response;
         try {
             response = context.calls().send("GET", path, "", Map.of(), WAIT);

@@ -23,6 +23,8 @@ final class PopSizer {
     private @Nullable Prefetch queue;
     private int lastWithBatchedAcks;
     private int longestRun = 1;
+    /** What the last runs suggest that a slot will handle. */
+    private int usefulRun = PrefetchPolicy.MAX_MESSAGES;
 
     PopSizer(Subscription subscription, PrefetchPolicy policy) {
         this.subscription = subscription;
@@ -44,12 +46,17 @@ final class PopSizer {
         longestRun = areAllowed ? Math.min(subscription.messagesPerAck(), MAX_CHARACTERS_OF_RUN / Math.max(1, largestPayload)) : 1;
     }
 
+    /** A run that ends early, as at a failure, has popped its rest in vain. The next may have twice as many messages as it handled. */
+    void noteEndOfRun(int handled, int popped) {
+        usefulRun = handled < popped ? 2 * handled : Math.max(usefulRun, 2 * handled);
+    }
+
     /**
      * Sizes a pop to give each slot a message or a run. A run fills only three quarters of a time slice, because releasing leftover
      * messages costs two more calls.
      */
     Optional<Sizes> forSlots(int slots) {
-        int run = Math.max(1, Math.min(longestRun, 3 * policy.messagesPerTimeSlice() / 4));
+        int run = Math.max(1, Math.min(Math.min(longestRun, usefulRun), 3 * policy.messagesPerTimeSlice() / 4));
         return slots <= 0 ? Optional.empty() : Optional.of(new Sizes(Math.min(slots * run, PrefetchPolicy.MAX_MESSAGES), slots, run));
     }
 

@@ -144,6 +144,10 @@ final class PrefetchBuffer {
         change(() -> context.prefetch().recordDuration(took));
     }
 
+    void noteEndOfRun(int handled, int popped) {
+        change(() -> sizer.noteEndOfRun(handled, popped));
+    }
+
     /** The slot has released the messages, or lost their lease. */
     void drop(Slot slot, List<Leased> messages) {
         change(() -> forget(slot, messages));

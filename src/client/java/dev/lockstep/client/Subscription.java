@@ -184,9 +184,20 @@ public record Subscription(String queue, String group, boolean fromStart, int co
 
     /** The field {@code pop} of a step that takes the next messages. */
     ObjectNode popOfStep(PopSizer.Sizes sizes) {
-        return JsonNodeFactory.instance.objectNode().put("queue", queue).put("consumerGroup", group).put("batch", sizes.batch())
+        ObjectNode pop = JsonNodeFactory.instance.objectNode().put("queue", queue).put("consumerGroup", group).put("batch", sizes.batch())
             .put("partitions", Math.min(sizes.partitions(), MAX_PARTITIONS)).put("perPartition", sizes.perPartition())
             .put("leaseSeconds", leaseSeconds).put("subscriptionMode", mode()).put("where", where.isBlank() ? null : where);
+        return asksForRuns(sizes) ? pop.put("maxUnordered", sizes.partitions()) : pop;
+    }
+
+    /** Then the batch is too large for the unordered jobs of the same queue, of which each slot needs one. */
+    private boolean asksForRuns(PopSizer.Sizes sizes) {
+        return messagesPerAck() > 1 && sizes.perPartition() > 1;
+    }
+
+    String popPath(PopSizer.Sizes sizes, Duration wait) {
+        return popPath(sizes.batch(), sizes.partitions(), wait) + "&perPartition=" + sizes.perPartition()
+            + (asksForRuns(sizes) ? "&maxUnordered=" + sizes.partitions() : "");
     }
 
     String popPath(int batch, int partitions, Duration wait) {

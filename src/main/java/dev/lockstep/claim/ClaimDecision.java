@@ -107,7 +107,7 @@ public final class ClaimDecision {
     }
 
     public PopRequest request() {
-        return request;
+        return shared == null ? request : request.ofUnordered();
     }
 
     /** The earliest creation time of a message that the candidates did not have yet. */
@@ -332,7 +332,7 @@ public final class ClaimDecision {
         } else {
             shared = candidate;
             long one = candidate.largestMessage() + BYTES_OF_GENERATED_ID + Candidate.BYTES_PER_MESSAGE;
-            bytes = Math.max(one, Math.min(one * budget, MAX_BATCHED_BYTES));
+            bytes = Math.max(one, Math.min(one * request().batch(), MAX_BATCHED_BYTES));
         }
     }
 

@@ -32,10 +32,11 @@ import java.util.regex.Pattern;
  * @param conflation whether the group, if it is new, is delivered only the newest message
  * @param where the stored form of the filter that the group must have; null for any or none
  * @param perPartition the most messages of an ordered partition, and one if it was delivered before; 0 if the batch alone decides
+ * @param maxUnordered the most unordered messages of a work queue; 0 if the batch alone decides
  */
 public record PopRequest(int batch, int partitions, boolean waits, long timeoutMillis, String group, boolean autoAck,
                          long leaseSeconds, Subscription subscription, boolean conflation, String where, Autopilot autopilot,
-                         int perPartition) {
+                         int perPartition, int maxUnordered) {
     private static final Pattern INTEGER = Pattern.compile("[+-]?[0-9]{1,30}");
 
     /** Whether the client leaves sizes to the server. */
@@ -44,7 +45,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
     /** A pop without a filter that says its sizes. */
     public PopRequest(int batch, int partitions, boolean waits, long timeoutMillis, String group, boolean autoAck, long leaseSeconds,
                       Subscription subscription, boolean conflation) {
-        this(batch, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, null, Autopilot.OFF, 0);
+        this(batch, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, null, Autopilot.OFF, 0, 0);
     }
 
     /**
@@ -58,7 +59,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
     /** The parameters of all pops. Clients send namespace, task and autopilot unasked. */
     public static final KnownNames PARAMETERS = KnownNames.of("parameter of a pop", "batch", "partitions", "wait", "timeout", "consumerGroup",
             "autoAck", "commitOnDelivery", "leaseSeconds", "subscriptionMode", "subscriptionFrom", "conflation", "namespace", "task",
-            "autopilot", "where", "frames", "perPartition")
+            "autopilot", "where", "frames", "perPartition", "maxUnordered")
         .advising("the path names it: /api/v1/pop/queue/{queue}/partition/{partition}", "queue", "partition")
         .advising("use batch", "limit", "count", "max", "batchSize")
         .advising("use leaseSeconds", "leaseTime", "visibilityTimeout");
@@ -93,7 +94,8 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
             flag(query, "conflation"),
             WhereParser.storedOrNull(where),
             Autopilot.OFF,
-            (int) number(query, "perPartition", 0, 1, Integer.MAX_VALUE));
+            (int) number(query, "perPartition", 0, 1, Integer.MAX_VALUE),
+            (int) number(query, "maxUnordered", 0, 1, Integer.MAX_VALUE));
     }
 
     /** The pop of a handler in the server: it leases up to a batch of one partition, and waits without a timeout. */
@@ -104,7 +106,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
         boolean autoAck = false;
         boolean conflation = false;
         return new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, new Subscription(mode, null),
-            conflation, where, Autopilot.OFF, batch);
+            conflation, where, Autopilot.OFF, batch, 0);
     }
 
     /** A query parameter as it was sent, empty if it is absent. */
@@ -173,9 +175,14 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
         return sized(messages, partitions, autopilot);
     }
 
+    /** The same request once it is served from the unordered messages of a work queue. */
+    PopRequest ofUnordered() {
+        return maxUnordered > 0 && maxUnordered < batch ? withBatch(maxUnordered) : this;
+    }
+
     private PopRequest sized(int messages, int claimed, Autopilot by) {
         return new PopRequest(messages, claimed, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, where, by,
-            perPartition);
+            perPartition, maxUnordered);
     }
 
     /** Whether it may get the messages of a group with this filter, which is null for none. */
@@ -187,7 +194,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
     public PopRequest discovering() {
         long seconds = leaseSeconds > 0 ? leaseSeconds : DISCOVERY_LEASE_SECONDS;
         return new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck, seconds, subscription, conflation, where, autopilot,
-            perPartition);
+            perPartition, maxUnordered);
     }
 
     /**
@@ -196,7 +203,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
      */
     public PopRequest waitingFrom(Instant start) {
         return !subscription.mode().isNew() ? this : new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck,
-            leaseSeconds, new Subscription(SubscriptionMode.NEW, start), conflation, where, autopilot, perPartition);
+            leaseSeconds, new Subscription(SubscriptionMode.NEW, start), conflation, where, autopilot, perPartition, maxUnordered);
     }
 
     /** Why the parameters contradict each other, null if they do not (contract section B.3). */

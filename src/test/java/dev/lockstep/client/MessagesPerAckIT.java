@@ -56,6 +56,8 @@ class MessagesPerAckIT {
         .leaseAhead(false).messagesPerAck(5);
     private IntFunction<Answer> answerStep = step -> null;
     private UnaryOperator<String> changeResponse = UnaryOperator.identity();
+    private int count = 8;
+    private String partition;
     private Duration timeout;
     private Gateway gateway;
     private Consumer consumer;
@@ -74,7 +76,7 @@ class MessagesPerAckIT {
 
     private void consume(StepHandler handler) throws IOException {
         Step jobs = new Step();
-        IntStream.range(0, 8).forEach(job -> jobs.push(Push.to(queue.name(), job).transactionId(Integer.toString(job))));
+        IntStream.range(0, count).forEach(job -> jobs.push(Push.to(queue.name(), job).partition(partition).transactionId("" + job)));
         client.apply(jobs);
         gateway = new Gateway(answerStep, answer -> {
             Optional.of(ResponseJson.read(answer.body())).filter(body -> !body.path("results").isEmpty()).ifPresent(steps::add);
@@ -254,5 +256,50 @@ class MessagesPerAckIT {
         gate.complete(null);
 
         assertCalls("0@1 1@1 2@1 3@1 4@1 5@1 7@1");
+    }
+
+    /** Collects the responses of the pops, including those in steps. */
+    private Queue<JsonNode> recordPops() {
+        Queue<JsonNode> pops = new ConcurrentLinkedQueue<>();
+        changeResponse = body -> {
+            pops.addAll(ResponseJson.read(body).findParents("prefetch"));
+            return body;
+        };
+        return pops;
+    }
+
+    private static List<Integer> sizes(Queue<JsonNode> pops, boolean ordered) {
+        return pops.stream().filter(pop -> pop.at("/prefetch/ordered").asBoolean() == ordered).map(pop -> pop.get("messages").size())
+            .toList();
+    }
+
+    @Test
+    void runsShrinkWhileJobsFailAndGrowAgain() throws IOException {
+        count = 100;
+        subscription = subscription.messagesPerAck(20);
+        Queue<JsonNode> pops = recordPops();
+
+        consume((message, delivery) -> message.offset() < 6 ? new Step().ack(delivery.ack().deadLetter("invalid")) : null);
+
+        await().until(() -> queue.depth("g") == 0);
+        assertEquals(List.of(1, 20, 2, 2, 2, 2, 2, 4, 8, 16, 20, 20, 20, 4), sizes(pops, true));
+    }
+
+    /** The next pop is part of the step after a whole run, and a call of its own after a dead letter. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void unorderedJobsComeSinglyBesideRuns(boolean endsEarly) throws IOException {
+        queue.configure("ordered", false);
+        partition = "customer";
+        Queue<JsonNode> pops = recordPops();
+
+        consumeWithThird((message, delivery) -> {
+            queue.pushAll(List.of(10, 11, 12));
+            return endsEarly ? new Step().ack(delivery.ack().deadLetter("invalid")) : null;
+        });
+
+        await().until(() -> calls.size() == count + 3);
+        assertEquals(List.of(1, 1, 1), sizes(pops, false));
+        assertEquals(List.of(1, 5), sizes(pops, true).subList(0, 2));
     }
 }
