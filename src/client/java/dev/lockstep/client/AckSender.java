@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.client.Submission.Remedy;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepFailedException;
@@ -16,7 +17,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -45,8 +45,6 @@ final class AckSender {
 
     /** Allocated ahead, because the heap may be full. */
     static final Outcome EACH_ALONE = new EachAlone();
-    /** An ack always outlasts this many failures of the token supplier, which take about a second and a half. */
-    private static final int BRIEF_TOKEN_FAILURES = 4;
 
     private final ConsumerContext context;
     private final Fetcher fetcher;
@@ -55,19 +53,22 @@ final class AckSender {
     AckSender(ConsumerContext context, Fetcher fetcher) {
         this.context = context;
         this.fetcher = fetcher;
-        this.calls = context.calls().markingMissingTokens();
+        this.calls = context.calls();
     }
 
     /** Commits one completion in its own step, which also pops for {@code slots} slots. Its pushes continue the message's trace. */
     void alone(Completion one, int slots) {
-        Submission submission = submission(calls, one.step, one.body(), slots, one.message.received().message().traceparent());
-        committed(one, persist(submission::commit, List.of(one)));
+        committed(one, persist(ownStep(calls, one, slots)::commit, List.of(one)));
     }
 
     /** Like {@link #alone}, with a single attempt and without a pop. */
     void once(Completion one) {
-        committed(one,
-            submission(calls.with(Duration.ZERO), one.step, one.body(), 0, one.message.received().message().traceparent()).commit());
+        committed(one, ownStep(calls.with(Duration.ZERO), one, 0).commit());
+    }
+
+    private Submission ownStep(Calls through, Completion one, int slots) {
+        return submission(through, one.step, one.body(), slots, one.message.received().message().traceparent())
+            .ifBodyIsRefused(Remedy.PLAIN_TEXT);
     }
 
     private void committed(Completion one, JsonNode response) {
@@ -93,7 +94,7 @@ final class AckSender {
             step.ack(member.ack());
             owners.addAll(Collections.nCopies(member.earlier.size() + 1, member));
         }
-        Submission submission = submission(calls, step, StepJson.body(step), slots, null).givingUpAt(FailedCalls::isRefusalOfGateway);
+        Submission submission = submission(calls, step, StepJson.body(step), slots, null).ifBodyIsRefused(Remedy.SPLIT);
         return together(members, submission::commit, response -> {
             fetcher.store(response.path("pop"));
             List<Step.Operation> acks = step.operations();
@@ -151,25 +152,13 @@ final class AckSender {
     private JsonNode persist(Supplier<JsonNode> call, List<Completion> members) {
         long start = System.nanoTime();
         int pauses = 0;
-        AtomicBoolean otherThreadGotToken = new AtomicBoolean();
+        TokenWait token = new TokenWait(context, members.get(0).message.lease());
         for (int failures = 1;; failures++) {
-            boolean supplierWorksElsewhere = otherThreadGotToken.getAndSet(false);
             try {
-                return call.get();
+                return token.attempt(call);
             } catch (RuntimeException e) {
-                if (e instanceof FailedCalls.NoTokenException missing) {
-                    // the supplier depends on what a job has left in this thread, such as its tenant, so waiting would never end
-                    if (supplierWorksElsewhere) {
-                        throw missing.ofSupplier;
-                    }
-                    context.noteFailure(missing, failures);
-                    // an application that shuts down may have closed its source of tokens
-                    if (failures > BRIEF_TOKEN_FAILURES && context.isClosing()) {
-                        throw missing;
-                    }
-                    if (failures >= BRIEF_TOKEN_FAILURES) {
-                        checkTokenOnCleanThread(otherThreadGotToken);
-                    }
+                if (token.isEndedByStop()) {
+                    throw e;
                 }
                 boolean hasUsedPatience = e instanceof StepRefusedException || e instanceof StepFailedException;
                 if (FailedCalls.willPass(e) && !hasUsedPatience && calls.awaitRepetition(failures, start)) {
@@ -183,13 +172,5 @@ final class AckSender {
                 context.pauseAfterFailedCall(failures);
             }
         }
-    }
-
-    /** The thread inherits no thread-local values. Its token is never sent, because it may belong to another tenant. */
-    private void checkTokenOnCleanThread(AtomicBoolean result) {
-        String name = "lockstep-acks-of-" + context.subscription().queue() + "-token-check";
-        Thread thread = new Thread(null, () -> result.set(calls.canGetToken()), name, 0, false);
-        thread.setDaemon(true);
-        thread.start();
     }
 }

@@ -62,20 +62,14 @@ final class Calls {
         return with(() -> {
             try {
                 return bearer();
-            } catch (RuntimeException e) {
+            } catch (Exception e) {
+                // a supplier in Kotlin throws checked exceptions too
+                if (e instanceof InterruptedException) {
+                    Thread.currentThread().interrupt();
+                }
                 throw new FailedCalls.NoTokenException(e);
             }
         });
-    }
-
-    /** Whether the token supplier works on this thread. */
-    boolean canGetToken() {
-        try {
-            bearer();
-            return true;
-        } catch (RuntimeException e) {
-            return false;
-        }
     }
 
     Calls waitingAtMost(Duration limit) {
@@ -107,9 +101,13 @@ final class Calls {
         return String.join(" or ", servers);
     }
 
+    boolean hasPatience(long firstFailureNanos) {
+        return Duration.ofNanos(System.nanoTime() - firstFailureNanos).compareTo(patience) < 0;
+    }
+
     /** Waits before a failed call is repeated. False if the patience has ended, or the thread is interrupted. */
     boolean awaitRepetition(int failures, long firstFailureNanos) {
-        if (Duration.ofNanos(System.nanoTime() - firstFailureNanos).compareTo(patience) >= 0) {
+        if (!hasPatience(firstFailureNanos)) {
             return false;
         }
         try {

@@ -182,7 +182,7 @@ final class Completer {
         try {
             for (; next != null; next = open.poll()) {
                 Completion member = next;
-                if (!member.owner.afterBatch(member.step, () -> conclude(member, outcome, 0))) {
+                if (!member.owner.afterBatch(member, () -> conclude(member, outcome, 0))) {
                     break;
                 }
             }

@@ -20,7 +20,7 @@ final class Completion {
          *
          * @param commit returns or throws as {@link Completer#commit} would have
          */
-        boolean afterBatch(Step step, Runnable commit);
+        boolean afterBatch(Completion completion, Runnable commit);
     }
 
     /** One pop of larger messages cannot keep the slots busy, and their outstanding acks would hold much memory. */
@@ -54,6 +54,10 @@ final class Completion {
 
     ObjectNode body() {
         return body.orElseGet(() -> StepJson.body(step));
+    }
+
+    boolean isOnlyAck() {
+        return onlyAck.isPresent();
     }
 
     /** Call this only for a completion that shares a call. */

@@ -23,6 +23,7 @@ import java.util.function.Function;
 public final class Consumer implements RemoteLockstep.Consuming {
     private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long TICK_MILLIS = 100;
+    private static final int WATCHERS = 3;
     /** For so long a stop waits for the answer to a pop. */
     private static final long MAX_POP_NANOS = TimeUnit.SECONDS.toNanos(5);
     /** An interrupted stop waits this long for the outstanding acks. */
@@ -48,13 +49,15 @@ public final class Consumer implements RemoteLockstep.Consuming {
         this.context = context;
         this.buffer = new PrefetchBuffer(context);
         this.fetcher = new Fetcher(context, buffer);
-        this.completer = new Completer(context, buffer, fetcher, named("lockstep-acks-of-" + queue + "-"));
+        boolean batchAcks = context.subscription().batchAcks();
+        this.watching = Executors.newFixedThreadPool(batchAcks ? WATCHERS + 1 : WATCHERS, named("lockstep-leases-of-" + queue + "-"));
+        ThreadFactory ackThreads = named("lockstep-acks-of-" + queue + "-");
+        this.completer = new Completer(context, buffer, fetcher, batchAcks ? createdIn(watching, ackThreads) : ackThreads);
         this.handler = handlerWith.apply(completer);
         this.fetching = Executors.newSingleThreadExecutor(named("lockstep-pops-of-" + queue + "-"));
         this.threads = new HandlerThreads(context, buffer,
             options.threads() != null ? options.threads() : named("lockstep-" + queue + "-"), new Work());
         this.renewals = new Renewals(named("lockstep-renewals-of-" + queue + "-"));
-        this.watching = Executors.newFixedThreadPool(3, named("lockstep-leases-of-" + queue + "-"));
         watching.execute(() -> keepRunning(() -> repeat(this::renew)));
         watching.execute(() -> keepRunning(() -> repeat(() -> threads.watch(options.timeout()))));
         watching.execute(() -> keepRunning(() -> repeat(this::releaseStale)));
@@ -131,6 +134,25 @@ public final class Consumer implements RemoteLockstep.Consuming {
     private static ThreadFactory named(String prefix) {
         AtomicInteger number = new AtomicInteger();
         return work -> new Thread(work, prefix + number.incrementAndGet());
+    }
+
+    /**
+     * Returns a factory whose threads inherit the thread-local values of the current thread, through a spare thread of the pool. If a slot
+     * created them, they would keep the login of one job for the acks of all later jobs.
+     */
+    private static ThreadFactory createdIn(ExecutorService pool, ThreadFactory factory) {
+        // starts the spare thread
+        pool.execute(() -> { });
+        return work -> {
+            try {
+                return pool.submit(() -> factory.newThread(work)).get();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return factory.newThread(work);
+            } catch (ExecutionException e) {
+                throw new IllegalStateException("no thread could be created", e);
+            }
+        };
     }
 
     @Override

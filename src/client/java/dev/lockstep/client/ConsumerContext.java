@@ -32,9 +32,9 @@ final class ConsumerContext {
     private final CountDownLatch closing = new CountDownLatch(1);
 
     /** @param clock measures jobs and runs, like {@link System#nanoTime} */
-    ConsumerContext(Calls calls, Subscription subscription, boolean isTransactional, LongSupplier clock) {
+    ConsumerContext(Calls ofClient, Subscription subscription, boolean isTransactional, LongSupplier clock) {
         this.prefetch = new PrefetchPolicy(Duration.ofMillis(400), clock);
-        this.calls = calls;
+        this.calls = ofClient.markingMissingTokens();
         this.subscription = subscription;
         this.isTransactional = isTransactional;
         this.briefCalls = new RepeatableCalls(calls.with(Duration.ofSeconds(2)));

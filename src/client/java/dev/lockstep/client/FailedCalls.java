@@ -12,11 +12,31 @@ final class FailedCalls {
     static final class NoTokenException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        final RuntimeException ofSupplier;
+        final Exception ofSupplier;
+        /** The supplier depends on what a job has left in this thread, such as its login, so waiting would never end. */
+        private final boolean isOfThread;
 
-        NoTokenException(RuntimeException ofSupplier) {
+        NoTokenException(Exception ofSupplier) {
+            this(ofSupplier, false);
+        }
+
+        private NoTokenException(Exception ofSupplier, boolean isOfThread) {
             super("there is no token: " + ofSupplier, ofSupplier);
             this.ofSupplier = ofSupplier;
+            this.isOfThread = isOfThread;
+        }
+
+        NoTokenException onlyOnThisThread() {
+            return new NoTokenException(ofSupplier, true);
+        }
+    }
+
+    /** A step with the acks of several jobs was refused for its size or content. Its parts may pass. */
+    static final class RefusedBatchException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        RefusedBatchException(int status) {
+            super("a step with several acks was answered " + status);
         }
     }
 
@@ -53,7 +73,7 @@ final class FailedCalls {
 
     /** A gateway may refuse a step for its size or for an error text in it, and still pass other steps. */
     static boolean isRefusalOfGateway(String code) {
-        return Set.of("http_400", "http_403", "http_413").contains(code);
+        return Set.of("http_400", "http_403", "http_406", "http_413", "http_415", "http_418", "http_422", "http_451").contains(code);
     }
 
     /**
@@ -75,8 +95,8 @@ final class FailedCalls {
             return !isRefusalOfGateway(failed.code()) && !Set.of("internal", "http_500", FORBIDDEN).contains(failed.code());
         }
         if (failure instanceof CallFailedException call) {
-            return !isRejected(call.status()) && !Set.of(405, 413, 500).contains(call.status());
+            return !isRefusalOfGateway("http_" + call.status()) && !Set.of(404, 405, 500).contains(call.status());
         }
-        return failure instanceof NoTokenException;
+        return failure instanceof NoTokenException missing && !missing.isOfThread;
     }
 }

@@ -29,6 +29,9 @@ final class Lease {
     private final long poppedAt = System.nanoTime();
     private volatile long renewedAt = poppedAt;
     private volatile long triedAt = poppedAt;
+    /** When the last renewal began that got a token. */
+    private volatile long hadTokenAt = poppedAt;
+    private volatile boolean isRenewalRequested;
     /** Counts up when a renewal is handed to a thread, and down when it ends, in whichever order. */
     private final AtomicInteger renewalsInFlight = new AtomicInteger();
     private volatile boolean hasEnded;
@@ -125,17 +128,33 @@ final class Lease {
     /** Renews after a third of the lease. A renewal that has failed is repeated after a twentieth. Only one thread may call this. */
     void renewIfDue(Executor threads) {
         long now = System.nanoTime();
-        if (renewalsInFlight.get() == 0 && !hasEnded && now - renewedAt >= length / 3 && now - triedAt >= length / 20) {
+        boolean isDue = !hasEnded && now - renewedAt >= length / 3 && now - triedAt >= length / 20;
+        if (renewalsInFlight.get() == 0 && (isDue || isRenewalRequested)) {
+            isRenewalRequested = false;
             threads.execute(this::renew);
             triedAt = now;
             renewalsInFlight.incrementAndGet();
         }
     }
 
+    void requestRenewal() {
+        isRenewalRequested = true;
+    }
+
+    /** Whether the supplier has given a token to a renewal since then. */
+    boolean hadTokenSince(long time) {
+        return hadTokenAt - time > 0;
+    }
+
     private void renew() {
+        long start = System.nanoTime();
         try {
             extend();
+            hadTokenAt = start;
         } catch (RuntimeException e) {
+            if (!(e instanceof FailedCalls.NoTokenException)) {
+                hadTokenAt = start;
+            }
             boolean warns = !hasWarned && e instanceof CallFailedException failed
                 && (FailedCalls.isRejected(failed.status()) || FailedCalls.isDenied(failed.status()));
             if (warns) {

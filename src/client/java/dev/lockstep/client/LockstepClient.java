@@ -348,7 +348,7 @@ public final class LockstepClient implements RemoteLockstep {
 
     /** Temporary queues and groups, peeks, and takes of chosen messages. */
     public Queues queues() {
-        return new RemoteQueues(repeatable, this);
+        return new RemoteQueues(calls, this);
     }
 
     /** A new client for the same server that sends another token. */

@@ -3,6 +3,8 @@ package dev.lockstep.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.client.Submission.Remedy;
+import dev.lockstep.client.internal.FailureReports;
 import dev.lockstep.queues.Head;
 import dev.lockstep.queues.Peek;
 import dev.lockstep.queues.Queues;
@@ -21,12 +23,14 @@ import org.jspecify.annotations.Nullable;
 
 /** {@link Queues} over HTTP. */
 @NullMarked
-final class RemoteQueues implements Queues {
+final class RemoteQueues implements Queues, FailureReports {
+    private final Calls steps;
     private final RepeatableCalls calls;
     private final RemoteLockstep client;
 
-    RemoteQueues(RepeatableCalls calls, RemoteLockstep client) {
-        this.calls = calls;
+    RemoteQueues(Calls calls, RemoteLockstep client) {
+        this.steps = calls;
+        this.calls = new RepeatableCalls(calls);
         this.client = client;
     }
 
@@ -120,6 +124,19 @@ final class RemoteQueues implements Queues {
     @Override
     public StepResult commit(Step step) {
         return client.apply(step);
+    }
+
+    @Override
+    public void report(List<Ack> acks) {
+        Step step = new Step();
+        acks.forEach(step::ack);
+        try {
+            new Submission(steps, step, StepJson.body(step), steps.newKey(), steps.traceparent())
+                .ifBodyIsRefused(acks.size() > 1 ? Remedy.SPLIT : Remedy.PLAIN_TEXT).commit();
+        } catch (FailedCalls.RefusedBatchException e) {
+            report(acks.subList(0, acks.size() / 2));
+            report(acks.subList(acks.size() / 2, acks.size()));
+        }
     }
 
     private static ObjectNode body(String queue) {

@@ -7,6 +7,7 @@ import dev.lockstep.step.StepRefusedException;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,7 @@ final class Settlement implements Completion.Owner {
     private final Conflicts conflicts;
     private final long begunAt = System.nanoTime();
     private boolean freesSlot;
-    private @Nullable Throwable cause;
+    private volatile Supplier<@Nullable Throwable> cause = () -> null;
     /** The log level of a failure and of a lost lease. */
     private Level level = Level.WARNING;
 
@@ -70,7 +71,7 @@ final class Settlement implements Completion.Owner {
         if (failure != null) {
             MissingRight.throwIfCauseOf(failure, subject());
         }
-        cause = failure;
+        cause = () -> failure;
         ConsumerContext.LOG.log(level, "The handler of queue " + received.message().queue() + " failed for message "
             + received.message().transactionId() + (failure == null ? ": " + error : ""), failure);
         return failure != null && Failures.isFinal(failure) ? received.ack().deadLetter(error)
@@ -80,6 +81,10 @@ final class Settlement implements Completion.Owner {
     Result settle(Ack outcome) {
         try {
             completer.commit(completion(new Step().ack(outcome)), freesSlot);
+            Throwable thrown = cause.get();
+            if (thrown != null && leased.lease().batchesAcks()) {
+                cause = new WeakCause(thrown)::get;
+            }
             return Result.COMMITTED;
         } catch (StepRefusedException e) {
             if (e.reason() != StepRefusedException.Reason.REJECTED_ACK) {
@@ -125,23 +130,24 @@ final class Settlement implements Completion.Owner {
     }
 
     Result commit(Completion completion) {
-        return resultOf(completion.step, () -> completer.commit(completion, freesSlot));
+        return resultOf(completion, () -> completer.commit(completion, freesSlot));
     }
 
     @Override
-    public boolean afterBatch(Step step, Runnable commit) {
+    public boolean afterBatch(Completion completion, Runnable commit) {
         freesSlot = false;
-        return resultOf(step, commit) != Result.UNSETTLED;
+        return resultOf(completion, commit) != Result.UNSETTLED;
     }
 
-    private Result resultOf(Step step, Runnable commit) {
+    private Result resultOf(Completion completion, Runnable commit) {
         try {
             commit.run();
             return Result.COMMITTED;
         } catch (StepRefusedException e) {
-            return FailedCalls.willPass(e) ? Result.UNSETTLED : refused(step, e);
+            return FailedCalls.willPass(e) ? Result.UNSETTLED : refused(completion.step, e);
         } catch (StepFailedException e) {
-            if (FailedCalls.willPass(e)) {
+            // a gateway that refuses a bare ack objects to the consumer, such as its token, and not to the job
+            if (FailedCalls.willPass(e) || completion.isOnlyAck() && FailedCalls.isRefusalOfGateway(e.code())) {
                 throw e;
             }
             // if the step was committed after all, its lease has ended and this ack changes nothing
@@ -166,7 +172,7 @@ final class Settlement implements Completion.Owner {
     @Override
     public void onDeadLetter(Ack ack) {
         try {
-            context.subscription().observer().onDeadLetter(received, Objects.toString(ack.error(), ""), cause);
+            context.subscription().observer().onDeadLetter(received, Objects.toString(ack.error(), ""), cause.get());
         } catch (Throwable e) {
             ConsumerContext.LOG.log(Level.WARNING, "The observer failed at the dead letter of " + subject(), e);
         }

@@ -51,6 +51,21 @@ record StepAnswer(int status, String text, JsonNode body) {
         return isOfLockstep() && status < 500 && !FailedCalls.isBusy(code());
     }
 
+    /** Whether the status says that the size or content of the call is to blame. */
+    boolean refusesBody() {
+        return status == 413 || !isOfLockstep() && FailedCalls.isRefusalOfGateway(code());
+    }
+
+    /** Some gateways refuse a body with a status that has other causes too, such as 404, 500, or 200 with an error page. */
+    boolean mayRefuseBody() {
+        return refusesBody() || !isOfLockstep() && !FailedCalls.isOutage(status) && status != 401 && status != 407;
+    }
+
+    /** Whether a call with the same key and another body has committed. */
+    boolean isKeyUsed() {
+        return code().equals("idempotency_key_reused");
+    }
+
     private boolean isOfLockstep() {
         return isAboutStep()
             || (body.path("error").isTextual() && CODES.getOrDefault(status, Set.of()).contains(body.path("code").asText()))

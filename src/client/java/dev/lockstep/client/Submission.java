@@ -2,35 +2,52 @@ package dev.lockstep.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.lockstep.internal.WireText;
+import dev.lockstep.step.Ack;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepFailedException;
 import dev.lockstep.step.StepRefusedException;
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.net.ConnectException;
 import java.net.http.HttpConnectTimeoutException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** One step on its way to the server. Each call for it has the same body and key, so it is committed once. */
+/** One step on its way to the server. Each call for it has the same key, so it is committed once. */
 @NullMarked
 final class Submission {
+    /** What to do if the step is refused for its size or content. */
+    enum Remedy {
+        NONE,
+        /** Throw a {@link FailedCalls.RefusedBatchException}. */
+        SPLIT,
+        /** Send it with a short, plain text in place of the errors of its acks. */
+        PLAIN_TEXT
+    }
+
+    /** After this many doubtful refusals in a row, which take a second and a half, an error text is suspected. */
+    private static final int DOUBTFUL_REFUSALS = 5;
     /** What the server accepts. The quotes that the standard puts around a key do not count. */
     private static final Pattern VALID_KEY = Pattern.compile("[!-~]{1,255}|\"[!#-~]{1,255}\"");
 
     private final Calls calls;
     private final Step step;
+    private final ObjectNode tree;
     private final String body;
     private final @Nullable String key;
     private final Map<String, String> headers = new HashMap<>();
     /** The last failure after which the step may be committed. */
     private @Nullable StepFailedException unknown;
-    private Predicate<String> finalCodes = code -> false;
+    private Remedy remedy = Remedy.NONE;
+    private int refusalsInARow;
+    private @Nullable String plainBody;
 
     /**
      * Sends nothing yet.
@@ -44,6 +61,7 @@ final class Submission {
         }
         this.calls = calls;
         this.step = step;
+        this.tree = body;
         this.body = body.toString();
         this.key = key;
         Optional.ofNullable(key).ifPresent(value -> headers.put("Idempotency-Key", value));
@@ -56,9 +74,8 @@ final class Submission {
         return step;
     }
 
-    /** Stops retrying at these error codes, unless an earlier call may have committed the step. */
-    Submission givingUpAt(Predicate<String> codes) {
-        finalCodes = codes;
+    Submission ifBodyIsRefused(Remedy chosen) {
+        remedy = chosen;
         return this;
     }
 
@@ -71,9 +88,9 @@ final class Submission {
         long firstFailure = 0;
         for (int attempt = 1;; attempt++) {
             try {
-                return send();
+                return send(calls.hasPatience(attempt == 1 ? System.nanoTime() : firstFailure));
             } catch (StepFailedException e) {
-                boolean isFinal = e.code().equals(FailedCalls.FORBIDDEN) || (unknown == null && finalCodes.test(e.code()));
+                boolean isFinal = e.code().equals(FailedCalls.FORBIDDEN);
                 unknown = e.isOutcomeUnknown() ? e : unknown;
                 firstFailure = attempt == 1 ? System.nanoTime() : firstFailure;
                 if (isFinal || !calls.awaitRepetition(attempt, firstFailure)) {
@@ -83,8 +100,8 @@ final class Submission {
         }
     }
 
-    private JsonNode send() {
-        StepAnswer answer = answer();
+    private JsonNode send(boolean hasPatience) {
+        StepAnswer answer = remedied(answer(body), hasPatience);
         if (answer.isCommitted()) {
             return answer.body();
         }
@@ -101,9 +118,45 @@ final class Submission {
         throw failure(answer.code(), message, answer.isUnknown(), null);
     }
 
-    private StepAnswer answer() {
+    /** Each attempt begins with the original body, so that the error texts outlast an outage that looks like a refusal. */
+    private StepAnswer remedied(StepAnswer answer, boolean hasPatience) {
+        refusalsInARow = answer.mayRefuseBody() ? refusalsInARow + 1 : 0;
+        // a body that may have passed before is not blamed at once
+        boolean blamesBody = answer.refusesBody() && unknown == null
+            || refusalsInARow >= (hasPatience ? DOUBTFUL_REFUSALS : 1) && !acksWithError().isEmpty();
+        if (remedy == Remedy.SPLIT && blamesBody) {
+            throw new FailedCalls.RefusedBatchException(answer.status());
+        }
+        boolean needsPlainText = remedy == Remedy.PLAIN_TEXT && (blamesBody || answer.isKeyUsed()) && !acksWithError().isEmpty();
+        return needsPlainText ? sendPlainText(answer) : answer;
+    }
+
+    private List<Ack> acksWithError() {
+        return step.operations().stream().filter(Ack.class::isInstance).map(Ack.class::cast).filter(ack -> ack.error() != null).toList();
+    }
+
+    /** The text names no class, because firewalls refuse some of those too. */
+    private StepAnswer sendPlainText(StepAnswer refusal) {
+        if (plainBody == null) {
+            String text = "The error text was refused with HTTP " + refusal.status() + ". See the log of the consumer";
+            ObjectNode plain = tree.deepCopy();
+            plain.remove("pop");
+            StepJson.stream(plain.path("operations")).filter(part -> part.hasNonNull("error"))
+                .forEach(ack -> ((ObjectNode) ack).put("error", text));
+            plainBody = plain.toString();
+        }
+        StepAnswer answer = answer(plainBody);
+        if (answer.isCommitted()) {
+            acksWithError().forEach(ack -> ConsumerContext.LOG.log(Level.WARNING, "The failure of message "
+                + TextNode.valueOf(ack.transactionId()) + " has counted, but its error text was refused: "
+                + TextNode.valueOf(ack.error())));
+        }
+        return answer.isKeyUsed() ? refusal : answer;
+    }
+
+    private StepAnswer answer(String sent) {
         try {
-            return StepAnswer.of(calls.post("/api/v1/transaction", body, headers));
+            return StepAnswer.of(calls.post("/api/v1/transaction", sent, headers));
         } catch (ConnectException | HttpConnectTimeoutException e) {
             throw failure("unreachable", "cannot connect to " + calls.server(), false, e);
         } catch (IOException e) {
@@ -111,6 +164,9 @@ final class Submission {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw failure("interrupted", "the thread was interrupted", true, e);
+        } catch (FailedCalls.NoTokenException e) {
+            // a consumer decides how long it waits for a token, and its lease fences an earlier call
+            throw e;
         } catch (RuntimeException e) {
             // of the supplier of tokens, for example
             throw unknown == null ? e : failure("outcome_unknown", "the call could not be repeated", true, e);

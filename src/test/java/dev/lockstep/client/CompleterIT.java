@@ -12,13 +12,18 @@ import dev.lockstep.testing.TestQueue;
 import dev.lockstep.worker.spi.Message;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -50,11 +55,12 @@ class CompleterIT {
     private final ThreadLocal<Boolean> isSlot = ThreadLocal.withInitial(() -> false);
     private final ThreadLocal<Boolean> isOfRemovedTenant = new InheritableThreadLocal<>();
     private volatile boolean isProviderDown;
+    private Supplier<String> tokens = this::token;
     private Subscription subscription = Subscription.to(queue.name(), "g").leaseSeconds(300).batchAcks(true)
         .backoff(Duration.ofMinutes(10), Duration.ofHours(1)).observer(new ConsumerObserver() {
             @Override
             public void onDeadLetter(ReceivedMessage message, String reason, Throwable cause) {
-                told.add(cause.getMessage() + (isSlot.get() ? " in its slot" : ""));
+                told.add((cause == null ? "no cause" : cause.getMessage()) + (isSlot.get() ? " in its slot" : ""));
             }
         });
     private UnaryOperator<Answer> changeResponse = UnaryOperator.identity();
@@ -70,6 +76,7 @@ class CompleterIT {
     @AfterEach
     void stop() {
         acksPass.complete(null);
+        gateway.refuse(body -> false);
         consumer.close();
         gateway.close();
     }
@@ -84,7 +91,7 @@ class CompleterIT {
             }
             return path;
         });
-        consumer = gateway.client(patience).token(this::token).consume(subscription, (message, delivery) -> {
+        consumer = gateway.client(patience).token(tokens).consume(subscription, (message, delivery) -> {
             isSlot.set(true);
             calls.add(message.payload() + "@" + delivery.attempt());
             return handler.onMessage(message, delivery);
@@ -202,6 +209,141 @@ class CompleterIT {
         assertEquals(1, queue.depth("g"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"alone", "batched", "aborted", "after a lost response"})
+    void aJobWhoseInheritedLoginEndsHoldsUpNoOther(String ack) throws IOException {
+        ThreadLocal<String> login = new InheritableThreadLocal<>();
+        login.set("service");
+        tokens = () -> {
+            String token = Objects.requireNonNull(login.get(), "nobody is logged in");
+            login.set(token.equals("last") ? null : token);
+            return token;
+        };
+        subscription = subscription.batchAcks(ack.equals("batched"));
+        acksPass.complete(null);
+        consume((message, delivery) -> {
+            login.set(calls.size() > 1 ? "job" : ack.startsWith("after") ? "last" : null);
+            if (calls.size() == 1 && ack.equals("aborted")) {
+                new LockstepClient(Gateway.SERVER).jobs().abort(queue.name(), message.transactionId());
+            }
+            return null;
+        });
+        gateway.refuse(502, body -> calls.size() == 1 && body.contains("operations"));
+
+        pushJobs();
+
+        await().until(() -> queue.depth("g") == 0);
+        assertEquals(ack.equals("batched") || ack.equals("aborted") ? JOBS : JOBS + 1, calls.size());
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <E extends Exception> String throwUndeclared(Exception checked) throws E {
+        throw (E) checked;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false", "true, true", "false, true"})
+    void aFailureOfTheSupplierIsShownUntilTheAckCommitsAndRepeatsNoJob(boolean batchAcks, boolean isChecked) throws IOException {
+        Exception busy = isChecked ? new TimeoutException("busy") : new IllegalStateException("busy");
+        CompletableFuture<Void> secondJobEnds = new CompletableFuture<>();
+        isProviderDown = true;
+        tokens = () -> isProviderDown && (isSlot.get() || Thread.currentThread().getName().startsWith("lockstep-acks-"))
+            ? throwUndeclared(busy) : null;
+        subscription = subscription.batchAcks(batchAcks).leaseAhead(false);
+        acksPass.complete(null);
+        queue.pushAll(List.of(0, 1));
+        // the end of a job or an empty pop would clear the failure too
+        consume((message, delivery) -> message.offset() == 0 ? null : secondJobEnds.thenApply(ended -> new Step()).get());
+
+        try {
+            await().until(() -> calls.size() >= (batchAcks ? 2 : 1) && consumer.failure().equals(Optional.of(busy)));
+            isProviderDown = false;
+
+            await().until(() -> queue.depth("g") == 1 && calls.size() >= 2 && consumer.failure().isEmpty());
+            assertEquals(List.of("0@1", "1@1"), List.copyOf(calls));
+        } finally {
+            secondJobEnds.complete(null);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"400, 120", "403, 120", "406, 120", "413, 120", "418, 120", "200, 120", "302, 0", "404, 0", "405, 0", "500, 0", "501, 0"})
+    void aRefusedBatchIsSplitAndOnlyTheRefusedTextIsReplaced(int status, int secondsOfPatience) throws IOException {
+        patience = Duration.ofSeconds(secondsOfPatience);
+        consume(CompleterIT::fail);
+        gateway.refuse(status, body -> body.contains("job 7"));
+        pushJobs();
+        awaitAllCalls();
+
+        acksPass.complete(null);
+
+        List<String> expected = new ArrayList<>(forEachJob("1 java.io.IOException: job %d 00:10:00"));
+        expected.set(7, "1 The error text was refused with HTTP " + status + ". See the log of the consumer 00:10:00");
+        await().untilAsserted(() -> assertEquals(expected, failures()));
+        assertEquals(JOBS, calls.size());
+    }
+
+    /** A server answers 404 while Lockstep is redeployed. */
+    @ParameterizedTest
+    @CsvSource({"401, 0", "429, 0", "503, 0", "404, 120", "500, 120"})
+    void anExpiredTokenOrAnOutageCostsNeitherARetryNorTheText(int status, int secondsOfPatience) throws IOException {
+        patience = Duration.ofSeconds(secondsOfPatience);
+        subscription = subscription.batchAcks(false);
+        acksPass.complete(null);
+        consume(CompleterIT::fail);
+        gateway.refuse(status, body -> body.contains("operations") && gateway.steps() <= 1);
+
+        queue.push(0);
+
+        await().untilAsserted(() -> assertEquals(List.of("1 java.io.IOException: job 0 00:10:00"), failures()));
+        assertEquals(List.of("0@1"), List.copyOf(calls));
+    }
+
+    @Test
+    void aSuccessWhoseTokenAGatewayRefusesUsesNoRetry() throws IOException {
+        queue.configure("retryLimit", 0);
+        subscription = subscription.batchAcks(false);
+        acksPass.complete(null);
+        consume((message, delivery) -> null);
+        gateway.refuse(body -> body.contains("operations") && gateway.steps() <= 1);
+
+        queue.push(0);
+
+        await().until(() -> queue.depth("g") == 0);
+        assertEquals(List.of(), queue.deadLetters());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDeadLetterIsToldOnceIfTheResponseToEitherTextIsReplaced(boolean isTextRefused) throws IOException {
+        queue.configure("retryLimit", 0);
+        patience = Duration.ofMinutes(2);
+        AtomicBoolean isReplaced = new AtomicBoolean();
+        changeResponse = answer -> answer.body().contains("results") && !isReplaced.getAndSet(true) ? new Answer(true, 403, "") : answer;
+        acksPass.complete(null);
+        consume(CompleterIT::fail);
+        gateway.refuse(body -> isTextRefused && body.contains("job 0") && !isReplaced.get());
+
+        queue.push(0);
+
+        await().until(() -> !told.isEmpty());
+        consumer.close();
+        assertEquals(List.of("job 0 in its slot"), List.copyOf(told));
+    }
+
+    @Test
+    void aReturnedDeadLetterWhoseReasonIsRefusedKeepsItsStep() throws IOException {
+        TestQueue alerts = new TestQueue();
+        acksPass.complete(null);
+        consume((message, delivery) -> new Step().push(alerts.name(), 1).ack(delivery.ack().deadLetter("<b>invalid</b>")));
+        gateway.refuse(body -> body.contains("<b>"));
+
+        queue.push(0);
+
+        await().until(() -> queue.deadLetters().size() == 1);
+        assertEquals(List.of("1"), alerts.drain("g"));
+    }
+
     @Test
     void refusedFailuresHoldUpNoLaterJob() throws IOException {
         int refused = 5;
@@ -210,7 +352,7 @@ class CompleterIT {
         acksPass.complete(null);
         consume((message, delivery) -> message.payload().equals("9") ? null : fail(message, delivery));
         Queue<String> refusals = new ConcurrentLinkedQueue<>();
-        gateway.refuse(body -> Pattern.compile("job [0-4]").matcher(body).find() && refusals.add(body));
+        gateway.refuse(body -> Pattern.compile("job [0-4]|was refused").matcher(body).find() && refusals.add(body));
 
         try {
             for (int job = 0; job < refused; job++) {

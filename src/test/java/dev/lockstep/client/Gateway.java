@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** A proxy in front of the test server, which may answer steps in its place. */
-final class Gateway implements AutoCloseable {
+public final class Gateway implements AutoCloseable {
     static final URI SERVER = URI.create("http://localhost:" + Integer.getInteger("test.http.port"));
 
     /** @param forwards whether the server gets the step all the same */
@@ -31,6 +31,12 @@ final class Gateway implements AutoCloseable {
     private final AtomicInteger steps = new AtomicInteger();
     private final HttpServer proxy = HttpServer.create(new InetSocketAddress("localhost", 0), 0);
     private volatile Predicate<String> isRefused = body -> false;
+    private volatile int statusOfRefusal;
+
+    /** Passes all calls until it is told to refuse some. */
+    public Gateway() throws IOException {
+        this(step -> null);
+    }
 
     /** @param answers for each step by its number, from 0; null for the answer of the server */
     Gateway(IntFunction<Answer> answers) throws IOException {
@@ -62,6 +68,11 @@ final class Gateway implements AutoCloseable {
 
     /** Answers 403 to the calls whose body matches. */
     void refuse(Predicate<String> bodies) {
+        refuse(403, bodies);
+    }
+
+    public void refuse(int status, Predicate<String> bodies) {
+        statusOfRefusal = status;
         isRefused = bodies;
     }
 
@@ -70,14 +81,14 @@ final class Gateway implements AutoCloseable {
         HttpRequest.Builder request = HttpRequest.newBuilder(SERVER.resolve(paths.apply(exchange.getRequestURI().toString())))
             .method(exchange.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(body));
         if (isRefused.test(new String(body, StandardCharsets.UTF_8))) {
-            return new Answer(false, 403, "");
+            return new Answer(false, statusOfRefusal, "");
         }
         exchange.getRequestHeaders().getOrDefault("Idempotency-Key", List.of()).forEach(key -> request.header("Idempotency-Key", key));
         HttpResponse<String> response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
         return new Answer(true, response.statusCode(), response.body());
     }
 
-    LockstepClient client(Duration patience) {
+    public LockstepClient client(Duration patience) {
         return new LockstepClient(URI.create("http://localhost:" + proxy.getAddress().getPort())).patience(patience);
     }
 

@@ -1,9 +1,11 @@
 package dev.lockstep.jms.broker;
 
+import dev.lockstep.client.internal.FailureReports;
 import dev.lockstep.jms.message.AllowedClasses;
 import dev.lockstep.jms.message.Failures;
 import dev.lockstep.jms.message.JmsDestination;
 import dev.lockstep.queues.Queues;
+import dev.lockstep.step.Ack;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepResult;
 import dev.lockstep.step.Typos;
@@ -135,6 +137,19 @@ public final class Provider {
     /** Applies a step in a transaction of its own. */
     public StepResult commit(Step step) throws JMSException {
         return call(queues -> queues.commit(step));
+    }
+
+    /** Commits acks that may have error texts, not necessarily in one transaction. */
+    void report(List<Ack> acks) throws JMSException {
+        run(queues -> {
+            if (queues instanceof FailureReports remote) {
+                remote.report(acks);
+            } else {
+                Step step = new Step();
+                acks.forEach(step::ack);
+                queues.commit(step);
+            }
+        });
     }
 
     /** Creates a destination at its first use. A temporary one must exist. */

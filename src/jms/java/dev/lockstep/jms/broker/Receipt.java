@@ -2,7 +2,6 @@ package dev.lockstep.jms.broker;
 
 import dev.lockstep.jms.message.JmsMessage;
 import dev.lockstep.step.Ack;
-import dev.lockstep.step.Step;
 import jakarta.jms.JMSException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -32,10 +31,8 @@ public record Receipt(JmsMessage message, Ack ack, Object source, Consumer<Boole
 
     /** A lost lease rejects the whole step, although its message is back in the queue already. */
     private static void settle(Provider provider, List<Ack> acks) throws JMSException {
-        Step step = new Step();
-        acks.forEach(step::ack);
         try {
-            provider.commit(step);
+            provider.report(acks);
         } catch (JMSException e) {
             if (!"rejected_ack".equals(e.getErrorCode())) {
                 throw e;

@@ -80,7 +80,7 @@ public final class Receiver {
                     refusal = Optional.of(one.ack().deadLetter(unreadable.getMessage()));
                 }
             }
-            provider.commit(new Step().ack(refusal.orElseThrow()));
+            provider.report(List.of(refusal.orElseThrow()));
             if (unwanted > 1 && !source.group().isEmpty()) {
                 passMany(goesOn);
             }

@@ -1,0 +1,64 @@
+package dev.lockstep.jms;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.lockstep.client.FailedMessage;
+import dev.lockstep.client.Gateway;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.junit.jupiter.api.Test;
+
+/** The failures of a remote consumer count, even if a gateway refuses their report. */
+@ArquillianTest
+@RunAsClient
+class RefusedReportsIT extends MessagingCase {
+    private JMSContext behind(Gateway gateway, int mode) {
+        return kept(new LockstepConnectionFactory(gateway.client(Duration.ZERO)).createContext(mode));
+    }
+
+    private List<String> errors() {
+        return client.deadLetters(name, 10, 0).stream().map(FailedMessage::error).toList();
+    }
+
+    @Test
+    void aListenerWhoseErrorIsRefusedReachesTheRetryLimit() throws IOException, JMSException {
+        Gateway gateway = kept(new Gateway());
+        gateway.refuse(403, body -> body.contains("<html>"));
+        fill(3);
+        client.configure(name, Map.of("retryLimit", 1));
+        List<String> calls = new CopyOnWriteArrayList<>();
+
+        behind(gateway, JMSContext.AUTO_ACKNOWLEDGE).createConsumer(queue).setMessageListener(message -> {
+            calls.add(counted(message));
+            if (text(message).equals("1")) {
+                throw new IllegalStateException("the shop answered <html>");
+            }
+        });
+
+        await().atMost(SOON).until(() -> calls.size() >= 4 && leased() == 0);
+        assertEquals(List.of("0:1", "1:1", "1:2", "2:1"), calls.stream().sorted().toList());
+        assertEquals(List.of("The error text was refused with HTTP 403. See the log of the consumer"), errors());
+    }
+
+    @Test
+    void aRollbackThatIsTooLargeIsSplitAndKeepsItsText() throws IOException, JMSException {
+        Gateway gateway = kept(new Gateway());
+        gateway.refuse(413, body -> body.indexOf("leaseId") != body.lastIndexOf("leaseId"));
+        fill(3);
+        client.configure(name, Map.of("retryLimit", 0));
+        JMSContext session = behind(gateway, JMSContext.SESSION_TRANSACTED);
+        assertGets(session.createConsumer(queue), "0", "1", "2");
+
+        session.rollback();
+
+        await().atMost(SOON).until(() -> errors().size() == 3);
+        assertEquals(List.of(), errors().stream().filter(error -> error.contains("refused")).toList());
+    }
+}
