@@ -133,10 +133,9 @@ public final class LockstepClient implements RemoteLockstep {
             if (http != null && connectTimeout != null) {
                 throw new IllegalStateException("set the connect timeout on the HttpClient");
             }
-            HttpClient own = http;
             HttpClient.Builder standard = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(Objects.requireNonNullElse(connectTimeout, Duration.ofSeconds(10)));
-            Transport used = new Transport(own != null ? () -> own : standard::build);
+            Transport used = http != null ? Transport.over(http) : Transport.building(standard, Duration.ofSeconds(30));
             return new Calls(used, servers, token, traceparent, timeout, Duration.ofSeconds(30));
         }
     }

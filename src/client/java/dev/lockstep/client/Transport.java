@@ -1,13 +1,23 @@
 package dev.lockstep.client;
 
 import java.io.IOException;
+import java.lang.ref.WeakReference;
+import java.net.ProxySelector;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -17,12 +27,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends requests with the JDK's HTTP client, and replaces that client when it breaks. An {@link OutOfMemoryError} can end its selector
  * thread, which also enforces its timeouts. On Java 17 every call then waits forever, so a watchdog thread interrupts such calls.
+ *
+ * <p>An idle HTTP client is closed, and the next call builds another. Its selector thread refers to the application that has built it,
+ * through the context class loader and, before Java 24, the access control context. That would keep an undeployed WAR in memory.
  */
 @NullMarked
 final class Transport {
     private static final long TICK = TimeUnit.MILLISECONDS.toNanos(500);
     /** Lets a working client report a timeout itself. */
     private static final long GRACE = TimeUnit.SECONDS.toNanos(2);
+    private static final long IDLE_THREAD_SECONDS = 5;
     private static final String INCOMPLETE = "the HTTP client did not complete the call";
 
     /** The HTTP client broke during a call, which says nothing about the server. */
@@ -46,22 +60,29 @@ final class Transport {
         boolean isDead() {
             return selector != null && !selector.isAlive();
         }
+
+        /** Java 17 has no method for this. A selector that is not known ends when its client is collected. */
+        void close() {
+            if (selector != null) {
+                selector.interrupt();
+            }
+        }
     }
 
     private static final class Call {
         private final Thread thread = Thread.currentThread();
         private final long start = System.nanoTime();
-        private final Client client;
         private final long timeout;
+        private volatile @Nullable Client client;
         private boolean isOver;
 
-        Call(Client client, long timeout) {
-            this.client = client;
+        Call(long timeout) {
             this.timeout = timeout;
         }
 
         synchronized void abortIfStuck() {
-            if (!isOver && !thread.isInterrupted() && (client.isDead() || System.nanoTime() - start - GRACE > timeout)) {
+            Client used = client;
+            if (!isOver && used != null && !thread.isInterrupted() && (used.isDead() || System.nanoTime() - start - GRACE > timeout)) {
                 isOver = true;
                 thread.interrupt();
             }
@@ -80,18 +101,49 @@ final class Transport {
 
     private final Supplier<HttpClient> factory;
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
-    private volatile Client current;
+    private final boolean hasAuthenticator;
+    /** Empty for a client of the application, which is never closed. */
+    private final Optional<Duration> maxIdle;
+    private final ScheduledThreadPoolExecutor idleTimer = new ScheduledThreadPoolExecutor(1, daemons("HttpClient-IdleTimer"));
+    private Optional<Future<?>> closing = Optional.empty();
+    private volatile @Nullable Client current;
     private volatile boolean isWatched;
     private volatile boolean hasSucceeded;
 
-    /** @param factory returns the same client each time if that belongs to the application */
-    Transport(Supplier<HttpClient> factory) {
+    private Transport(HttpClient first, Supplier<HttpClient> factory, Optional<Duration> maxIdle) {
         this.factory = factory;
-        this.current = Client.of(factory.get());
+        this.maxIdle = maxIdle;
+        this.current = Client.of(first);
+        this.hasAuthenticator = first.authenticator().isPresent();
+        idleTimer.setKeepAliveTime(IDLE_THREAD_SECONDS, TimeUnit.SECONDS);
+        idleTimer.allowCoreThreadTimeOut(true);
+        idleTimer.setRemoveOnCancelPolicy(true);
+        restartIdleTimer();
+    }
+
+    static Transport over(HttpClient ofApplication) {
+        return new Transport(ofApplication, () -> ofApplication, Optional.empty());
+    }
+
+    static Transport building(HttpClient.Builder builder, Duration maxIdle) {
+        // the JDK's own pool keeps its threads for a minute
+        HttpClient first = builder.executor(new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_THREAD_SECONDS, TimeUnit.SECONDS,
+            new SynchronousQueue<>(), daemons("HttpClient-Worker"))).build();
+        // later clients are like the first, even if the JVM's defaults change
+        builder.sslContext(first.sslContext()).proxy(Objects.requireNonNullElse(ProxySelector.getDefault(), HttpClient.Builder.NO_PROXY));
+        return new Transport(first, builder::build, Optional.of(maxIdle));
+    }
+
+    private static ThreadFactory daemons(String name) {
+        return work -> {
+            Thread thread = new Thread(null, work, name, 0, false);
+            thread.setDaemon(true);
+            return thread;
+        };
     }
 
     boolean hasAuthenticator() {
-        return current.http().authenticator().isPresent();
+        return hasAuthenticator;
     }
 
     boolean hasSucceeded() {
@@ -100,8 +152,7 @@ final class Transport {
 
     /** Sends a request that has a timeout. */
     HttpResponse<String> send(HttpRequest request) throws IOException, InterruptedException {
-        Client known = current;
-        Call call = new Call(known.isDead() ? replace(known) : known, TimeUnit.NANOSECONDS.convert(request.timeout().orElseThrow()));
+        Call call = new Call(TimeUnit.NANOSECONDS.convert(request.timeout().orElseThrow()));
         boolean wasAborted = false;
         try {
             try {
@@ -109,7 +160,11 @@ final class Transport {
                 if (!isWatched) {
                     startWatchdog();
                 }
-                HttpResponse<String> response = call.client.http().send(request, HttpResponse.BodyHandlers.ofString());
+                // from here on, the client is not closed as idle
+                Client known = current;
+                Client client = known == null || known.isDead() ? replace(known) : known;
+                call.client = client;
+                HttpResponse<String> response = client.http().send(request, HttpResponse.BodyHandlers.ofString());
                 if (response.statusCode() < 300) {
                     hasSucceeded = true;
                 }
@@ -123,23 +178,41 @@ final class Transport {
             if (!wasAborted && !(e instanceof RejectedExecutionException) && !e.toString().contains("selector manager closed")) {
                 throw e;
             }
-            replace(call.client);
-            throw wasAborted && !call.client.isDead() ? new IOException(INCOMPLETE, e) : new BrokenClientException(e);
+            Client broken = Objects.requireNonNull(call.client);
+            replace(broken);
+            throw wasAborted && !broken.isDead() ? new IOException(INCOMPLETE, e) : new BrokenClientException(e);
         }
     }
 
-    private synchronized Client replace(Client broken) {
-        if (current.equals(broken)) {
-            current = Client.of(factory.get());
+    private synchronized Client replace(@Nullable Client broken) {
+        Client client = current;
+        if (client == null || client.equals(broken)) {
+            client = Client.of(factory.get());
+            current = client;
+            restartIdleTimer();
         }
-        return current;
+        return client;
+    }
+
+    /** The timer does not keep a transport that the application has dropped. */
+    private synchronized void restartIdleTimer() {
+        WeakReference<Transport> self = new WeakReference<>(this);
+        Runnable close = () -> Optional.ofNullable(self.get()).ifPresent(Transport::closeIfIdle);
+        closing.ifPresent(earlier -> earlier.cancel(false));
+        closing = maxIdle.map(delay -> idleTimer.schedule(close, delay.toNanos(), TimeUnit.NANOSECONDS));
+    }
+
+    private synchronized void closeIfIdle() {
+        Client idle = current;
+        if (!isWatched && idle != null) {
+            current = null;
+            idle.close();
+        }
     }
 
     private synchronized void startWatchdog() {
         if (!isWatched) {
-            Thread watchdog = new Thread(null, this::watch, "lockstep-watchdog", 0, false);
-            watchdog.setDaemon(true);
-            watchdog.start();
+            daemons("lockstep-watchdog").newThread(this::watch).start();
             isWatched = true;
         }
     }
@@ -158,6 +231,7 @@ final class Transport {
                 // the heap is full, and the next round tries again
             }
         }
+        restartIdleTimer();
     }
 
     private synchronized boolean keepWatching() {
