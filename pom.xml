@@ -340,7 +340,7 @@
                     <reportNameSuffix>payara-server</reportNameSuffix>
                     <includes combine.children="append">
                       <include>CallerEntitiesIT, QuickstartIT, UndoneWorkIT, ApplicationSetupIT, HandlerConsumersIT, MessagingOnPayara</include>
-                      <include>ConsumerTimeoutsIT, InjectionIT, PeakLoadIT, LargerPoolOnPayara</include>
+                      <include>ConsumerTimeoutsIT, InjectionIT, PeakLoadIT, LargerPoolOnPayara, WebApplicationsOnPayara</include>
                     </includes>
                     <classpathDependencyExcludes>
                       <classpathDependencyExclude>org.wildfly.arquillian:*</classpathDependencyExclude>

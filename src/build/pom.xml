@@ -69,6 +69,16 @@
             </configuration>
           </execution>
           <execution>
+            <id>host-module</id><phase>prepare-package</phase><goals><goal>copy-dependencies</goal></goals>
+            <configuration>
+              <includeArtifactIds>lockstep-wildfly</includeArtifactIds>
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
+              <overWriteSnapshots>true</overWriteSnapshots>
+              <outputDirectory>${project.build.directory}/server-content/modules/dev/lockstep/host/main</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
             <id>libraries</id><phase>prepare-package</phase><goals><goal>copy-dependencies</goal></goals>
             <configuration>
               <includeArtifactIds>lockstep-api,lockstep-client,lockstep-jms,lockstep-spring-boot-starter,lockstep-testkit,lockstep-wildfly</includeArtifactIds>
@@ -199,10 +209,14 @@
             <layer>jaxrs-server</layer>
             <layer>ejb-lite</layer>
             <layer>ee-concurrency</layer>
+            <layer>ee-security</layer>
+            <layer>jsf</layer>
+            <layer>mail</layer>
             <layer>management</layer>
             <layer>logging</layer>
             <layer>microprofile-config</layer>
             <layer>microprofile-health</layer>
+            <layer>microprofile-jwt</layer>
             <layer>microprofile-openapi</layer>
             <layer>opentelemetry</layer>
           </layers>
@@ -234,13 +248,28 @@
         <artifactId>maven-resources-plugin</artifactId>
         <executions>
           <execution>
+            <!-- the scripts need them -->
+            <id>modules</id><phase>prepare-package</phase><goals><goal>copy-resources</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/server-content/modules</outputDirectory>
+              <resources><resource><directory>../../server-config/modules</directory></resource></resources>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- a change of Lockstep's own module needs no new server -->
+            <id>renew-modules</id><phase>${provision.phase}</phase><goals><goal>copy-resources</goal></goals>
+            <configuration>
+              <outputDirectory>${server.directory}</outputDirectory>
+              <resources><resource><directory>${project.build.directory}/server-content</directory></resource></resources>
+            </configuration>
+          </execution>
+          <execution>
             <id>finish-server</id><phase>${provision.phase}</phase><goals><goal>copy-resources</goal></goals>
             <configuration>
               <skip>${server.current}</skip>
               <overwrite>true</overwrite>
               <outputDirectory>${server.directory}</outputDirectory>
               <resources>
-                <resource><directory>../../server-config/modules</directory><targetPath>modules</targetPath></resource>
                 <!-- the launcher begins each start with this copy -->
                 <resource><directory>../../server-config/provisioned/standalone/configuration</directory><targetPath>bin</targetPath></resource>
                 <resource><directory>../../server-config/provisioned</directory></resource>

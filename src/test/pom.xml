@@ -51,6 +51,9 @@
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-launcher</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-jms</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-wildfly</artifactId><scope>test</scope></dependency>
+    <dependency>
+      <groupId>org.eclipse.microprofile.jwt</groupId><artifactId>microprofile-jwt-auth-api</artifactId><version>2.1</version><scope>test</scope>
+    </dependency>
     <dependency><groupId>io.smallrye</groupId><artifactId>jandex</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-testkit</artifactId><scope>test</scope></dependency>
     <!-- the server and the archive -->

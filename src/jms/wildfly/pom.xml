@@ -6,13 +6,13 @@
   </parent>
   <artifactId>lockstep-wildfly</artifactId>
   <name>Lockstep extension of WildFly</name>
-  <description>Makes Lockstep the default provider of Jakarta Messaging, and installs it</description>
+  <description>Hosts web applications beside Lockstep, makes it the default provider of Jakarta Messaging, and installs it</description>
 
   <properties>
     <version.wildfly.core>31.0.3.Final</version.wildfly.core>
   </properties>
 
-  <!-- the server brings them: see ../module/module.xml and ../installer/module.xml -->
+  <!-- the server brings them: see module.xml in ../module, in ../installer and in server-config/modules/dev/lockstep/host/main -->
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>jakarta.jms</groupId><artifactId>jakarta.jms-api</artifactId><scope>provided</scope></dependency>
@@ -57,5 +57,45 @@
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>io.smallrye</groupId><artifactId>jandex</artifactId><scope>provided</scope></dependency>
+    <dependency>
+      <groupId>org.wildfly</groupId><artifactId>wildfly-undertow</artifactId><version>${version.wildfly}</version><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.wildfly</groupId><artifactId>wildfly-web-common</artifactId><version>${version.wildfly}</version><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.jboss.metadata</groupId><artifactId>jboss-metadata-web</artifactId><version>17.0.0</version><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.jboss.metadata</groupId><artifactId>jboss-metadata-common</artifactId><version>17.0.0</version><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.jboss</groupId><artifactId>jboss-vfs</artifactId><version>3.3.2.Final</version><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.undertow</groupId><artifactId>undertow-core</artifactId><version>${version.undertow}</version><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.undertow</groupId><artifactId>undertow-servlet</artifactId><version>${version.undertow}</version><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.jboss.xnio</groupId><artifactId>xnio-api</artifactId><version>3.8.16.Final</version><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.servlet</groupId><artifactId>jakarta.servlet-api</artifactId><version>6.0.0</version><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.wildfly.common</groupId><artifactId>wildfly-common</artifactId><version>2.0.1</version><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
   </dependencies>
 </project>

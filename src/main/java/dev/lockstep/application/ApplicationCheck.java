@@ -51,6 +51,7 @@ public class ApplicationCheck implements PeriodicJob {
                 List<ClassLoader> loaders = parts.stream().map(Part::loader).toList();
                 // in the second run that sees it: the beans of an EJB module learn of their start after the deployment is complete
                 if (!loaders.contains(ApplicationCheck.class.getClassLoader()) && !seen.addAll(loaders) && inspected.addAll(loaders)) {
+                    parts.forEach(part -> OutdatedServer.warnOf(part.name()));
                     inspect(parts, run);
                 }
             }

@@ -1,15 +1,22 @@
 package dev.lockstep.documents;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.host.Comparison;
+import dev.lockstep.host.Visitor;
+import dev.lockstep.host.WebApplications;
 import dev.lockstep.platform.health.StopNotice;
 import dev.lockstep.testing.Distribution;
+import dev.lockstep.testing.Folders;
 import dev.lockstep.testing.FreePorts;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Json;
+import dev.lockstep.testing.Management;
 import dev.lockstep.testing.OpenPorts;
 import dev.lockstep.testing.Programs;
 import dev.lockstep.testing.ShortRun;
@@ -41,6 +48,8 @@ class DistributionIT {
     private static final Duration LIMIT = Duration.ofSeconds(300);
     private static final String PUSH = "{\"items\": [{\"queue\": \"stopping\", \"payload\": 1}]}";
     private static final String SESSIONS = " from pg_stat_activity where datname = current_database() and usename <> 'postgres'";
+    /** What the server would log about Lockstep's own deployment and failures. */
+    private static final String OWN_NOISE = ".*(WFLYEJB0034|SqlExceptionHelper]|WARN +\\[org.jboss.jca|WFLYELY|WFLYSRV0018).*";
 
     private final Path home = Distribution.unpacked();
     private final int port = FreePorts.next();
@@ -50,7 +59,14 @@ class DistributionIT {
     private final List<Process> launchers = new ArrayList<>();
 
     @AfterEach
-    void end() throws InterruptedException {
+    void cleanUp() throws InterruptedException, IOException {
+        end();
+        try (Stream<Path> files = Files.list(home.resolve("standalone/deployments"))) {
+            files.filter(file -> !file.getFileName().toString().startsWith("lockstep.war")).forEach(Folders::delete);
+        }
+    }
+
+    private void end() throws InterruptedException {
         for (Process launcher : launchers) {
             launcher.children().forEach(ProcessHandle::destroy);
             launcher.destroy();
@@ -60,9 +76,12 @@ class DistributionIT {
 
     @Test
     void runsTheStepOfTheTutorialAndSendsClientsAwayBeforeItStops() throws Exception {
+        addApplications();
         Process launcher = start("served", Map.of("LOCKSTEP_STOP_DELAY_S", "600", "LOCKSTEP_STATEMENT_TIMEOUT_MS", "45000"));
         await().failFast(() -> !launcher.isAlive()).until(() -> Files.exists(home.resolve("standalone/deployments/lockstep.war.deployed")));
         await().until(() -> http.get("/health").status() == 200);
+        Visitor visitor = Visitor.of(port);
+        Comparison comparison = new Comparison(Comparison.Server.ARCHIVE, visitor, home.resolve("served.log"));
         assertTrue(Files.readString(home.resolve("served.log")).contains("Lockstep is starting"));
         assertFalse(Files.readString(home.resolve("served.log")).matches("(?s).*Lockstep listens on(?! http).*"), "scripts wait for it");
         assertTrue(Files.readString(home.resolve("README.md")).contains("bin/lockstep"));
@@ -76,6 +95,8 @@ class DistributionIT {
         assertTrue(output.matches("(?s).*(\"transactionId\":\"[-0-9a-f]{36}\",\"success\":true).*receipt-order.*\\1.*"), output);
         await().untilAsserted(() -> Programs.assertSucceeds("env", "LOCKSTEP_PORT=" + port, home.resolve("bin/healthcheck")));
         Programs.assertSucceeds(home.resolve("bin/move-database"), "--help");
+        assertAll(() -> comparison.assertLimitsBodies(64 << 20), comparison::assertLikeStock, () -> assertKeepsItsOwnRules(visitor, ""),
+            () -> assertWarnsOf(home.resolve("served.log"), "ROOT.war cannot be reached.*LOCKSTEP_CONTEXT_ROOT.*"));
 
         launcher.destroy();
         await().until(() -> http.get("/health").status() == 503);
@@ -115,6 +136,7 @@ class DistributionIT {
             create role first_user login password 'first' in role cell_owner;
             create role second_user login password 'third' in role cell_owner;
             create schema lockstep authorization cell_owner""");
+        addApplications();
         Map<Path, Long> installed = changeTimes();
 
         Map<String, String> settings = new HashMap<>(Map.of("LOCKSTEP_WORK_DIR", work.toString(), "LOCKSTEP_LOG_FORMAT", "json",
@@ -123,10 +145,14 @@ class DistributionIT {
             "PG_HOST", hostOf(database), "PG_PORT", Integer.toString(database.port()), "PG_DATABASE", database.name(),
             "PG_PASSWORD_FILE", Files.writeString(work.resolve("pg"), "first").toString()));
         settings.put("PG_USER_FILE", Files.writeString(work.resolve("user"), "first_user").toString());
+        settings.putAll(Map.of("LOCKSTEP_CONTEXT_ROOT", "/queues", "LOCKSTEP_APPLICATION_MAX_BODY_BYTES", "6000000"));
         Process launcher = start("tls", settings);
         await().failFast(() -> !launcher.isAlive()).until(() -> Http.to(managementPort).get("/health/ready").status() == 200);
+        Path log = work.resolve("lockstep-server/log/server.log");
+        Visitor visitor = Visitor.withTls(port, keys, "of the keys");
+        Comparison comparison = new Comparison(Comparison.Server.ARCHIVE, visitor, log);
 
-        PageCommands.run("curl --cacert '%s' https://localhost:%d/api/v1/push -d '%s'".formatted(certificate, port, PUSH), work);
+        PageCommands.run("curl --cacert '%s' https://localhost:%d/queues/api/v1/push -d '%s'".formatted(certificate, port, PUSH), work);
         assertEquals(1, database.number("select count(*) from lockstep.message"));
         assertThrows(UncheckedIOException.class, () -> http.get("/health"));
         await().untilAsserted(() -> Programs.assertSucceeds("env", "LOCKSTEP_TLS_KEY_STORE=" + keys,
@@ -139,6 +165,11 @@ class DistributionIT {
         Files.writeString(work.resolve("pg"), "third");
         assertRetiresFirstUser(database);
         assertNeedsItsPrivileges(database);
+        assertEquals(List.of(), Files.readAllLines(log).stream().filter(line -> line.matches(OWN_NOISE)).toList());
+        assertAll(() -> comparison.assertLimitsBodies(6_000_000), comparison::assertLikeStock,
+            () -> assertKeepsItsOwnRules(visitor, "/queues"), () -> assertEquals("200 home", visitor.get("/")), () -> assertWarnsOf(log));
+        assertExplainsAFailedDeployment(work, log);
+        assertProtectsApplicationsWithoutLockstep(visitor);
         end();
 
         String started = Files.readAllLines(home.resolve("tls.log")).stream().filter(line -> line.contains("listens on"))
@@ -146,6 +177,51 @@ class DistributionIT {
         assertTrue(started.startsWith("Lockstep listens on https://"), started);
         assertFalse(Files.readString(home.resolve("tls.log")).matches("(?s).*(Error processing Health|StopGate|Lockstep is starting).*"));
         assertEquals(installed, changeTimes());
+    }
+
+    private void addApplications() {
+        Stream.concat(WebApplications.compared().stream(), WebApplications.demanding().stream())
+            .forEach(application -> WebApplications.write(application, home.resolve("standalone/deployments")));
+    }
+
+    /** One warning for each application that needs one, and none for the others. */
+    private static void assertWarnsOf(Path log, String... first) throws IOException {
+        assertLinesMatch(Stream.concat(Stream.of(first), Stream.of("batch.war uses Jakarta Batch.*install-into-wildfly.*",
+                "elsewhere.war cannot be reached.*jboss-web.xml.*", "soap.war uses SOAP.*install-into-wildfly.*")),
+            Files.readAllLines(log).stream().filter(line -> line.matches(".*WARN .*\\.war (uses|cannot be reached|is not).*"))
+                .map(line -> line.substring(line.indexOf(") ") + 2)).sorted());
+    }
+
+    private void assertExplainsAFailedDeployment(Path work, Path log) throws IOException {
+        byte[] war = Files.readAllBytes(WebApplications.write(WebApplications.failing(), work));
+        try (Management management = Management.of(managementPort)) {
+            assertThrows(AssertionError.class, () -> management.execute("add", request -> {
+                request.get("content").add().get("bytes").set(war);
+                request.get("enabled").set(true);
+            }, "deployment", "inbox.war"));
+        }
+        assertEquals(1, Files.readAllLines(log).stream().filter(line -> line.matches(".*inbox.war uses .*Messaging.*OIDC.*")).count());
+    }
+
+    /** As during a start. Lockstep's clients must retry, although ROOT.war now gets their requests. */
+    private void assertProtectsApplicationsWithoutLockstep(Visitor visitor) throws IOException {
+        try (Management management = Management.of(managementPort)) {
+            management.execute("undeploy", request -> { }, "deployment", "lockstep.war");
+        }
+        assertEquals("403", visitor.get("/%73hop/api/geh%C3%A4lter"));
+        assertEquals("503", visitor.get("/queues/health"));
+    }
+
+    /** Beside applications, Lockstep keeps its odd names, and no spelling of a path lets a foreign page pop. */
+    private static void assertKeepsItsOwnRules(Visitor visitor, String root) throws IOException {
+        for (String name : List.of("gr%C3%B6%C3%9Fe", "100%25", "a%2Fb", "a|b", "%2E%2E")) {
+            assertEquals("204", visitor.get(root + "/api/v1/pop/queue/" + name), name);
+        }
+        for (String path : List.of(root + "/api/v1/pop", root + "/api/v1/%70op", root + "/%61pi/v1/p%6Fp", "/%71ueues/api/v1/%70op",
+                "/shop/.." + root + "/api/v1/%70op", "/shop/%2e%2e" + root + "/api/v1/%70op", root + "/health/../api/v1/%70op")) {
+            String answer = visitor.get(path + "/queue/q", "User-Agent: Mozilla/5.0", "Referer: http://other.example/");
+            assertTrue(answer.matches("40[34]"), path + ": " + answer);
+        }
     }
 
     private void assertOpensTheDocumentedPorts(Process launcher) throws IOException {

@@ -8,6 +8,9 @@ import dev.lockstep.consumer.ConsumerContract;
 import dev.lockstep.consumer.ContainerCases;
 import dev.lockstep.consumer.Stuck;
 import dev.lockstep.consumer.Variants;
+import dev.lockstep.host.Comparison;
+import dev.lockstep.host.Visitor;
+import dev.lockstep.host.WebApplications;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.StockWildFly;
@@ -86,6 +89,17 @@ class StockWildFlyIT implements LeavingArtemis {
         } finally {
             neighbour.releaseHanging();
             wildFly.undeploy("neighbour.war");
+        }
+    }
+
+    /** The measure for the same comparison in {@code DistributionIT}. */
+    @Test
+    void runsWebApplicationsOnItsOwnListener() throws IOException {
+        WebApplications.compared().forEach(wildFly.onLockstep()::deploy);
+        try {
+            new Comparison(Comparison.Server.STOCK, Visitor.of(wildFly.applicationsPort()), wildFly.server().log()).assertLikeStock();
+        } finally {
+            WebApplications.compared().forEach(application -> wildFly.undeploy(application.getName()));
         }
     }
 

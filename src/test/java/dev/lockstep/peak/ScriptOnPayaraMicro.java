@@ -4,6 +4,9 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.host.Comparison;
+import dev.lockstep.host.Visitor;
+import dev.lockstep.host.WebApplications;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.FreePorts;
 import dev.lockstep.testing.Http;
@@ -14,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -39,6 +43,8 @@ class ScriptOnPayaraMicro implements BurstCases, SecondConnectionCases {
         Shop.archive().addClass(PlainSchedule.class).as(ZipExporter.class).exportTo(war.toFile(), true);
         ProcessBuilder script = new ProcessBuilder("sh", scripts.resolve("lockstep").toString(), "--disablephonehome", "--deploy",
             war.toString()).redirectErrorStream(true).redirectOutput(log.toFile());
+        WebApplications.compared().forEach(application ->
+            script.command().addAll(List.of("--deploy", WebApplications.write(application, scripts).toString())));
         script.environment().remove("LOCKSTEP_PG_URL");
         script.environment().putAll(Map.of("LOCKSTEP_PORT", Integer.toString(PORT), "LOCKSTEP_PG_DATABASE", shop.database().name(),
             "PAYARA_DIRECTORY", Path.of(System.getProperty("test.war")).getParent().toString(),
@@ -64,6 +70,11 @@ class ScriptOnPayaraMicro implements BurstCases, SecondConnectionCases {
         Set<String> ports = new TreeSet<>(OpenPorts.of(Stream.of(server.toHandle())));
         assertTrue(ports.remove("tcp loopback " + PORT), ports::toString);
         assertLinesMatch(Stream.of("tcp loopback 69\\d\\d"), ports.stream());
+    }
+
+    @Test
+    void runsWebApplicationsAsAStockWildFlyDoes() throws IOException {
+        new Comparison(Comparison.Server.PAYARA, Visitor.of(PORT), log).assertLikeStock();
     }
 
     @Test

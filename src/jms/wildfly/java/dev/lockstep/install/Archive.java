@@ -31,6 +31,11 @@ record Archive(Path home) {
         }
     }
 
+    /** The end of dedicated-server.cli. The rest would undo what an operator has changed since. */
+    List<String> scriptForWebApplications() {
+        return script("dedicated-server.cli").stream().dropWhile(line -> !line.startsWith("# --- web applications")).toList();
+    }
+
     /** The expression that lockstep.cli gives an attribute of the data source. */
     String dataSourceAttribute(String name) {
         Pattern write = Pattern.compile("LockstepDS:write-attribute\\(name=" + name + ",value=\"(.*)\"\\)");

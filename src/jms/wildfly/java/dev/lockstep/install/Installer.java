@@ -147,6 +147,9 @@ public final class Installer {
             allowClasses(survey.adapter().at("config-properties", "allowedClasses"));
         }
         server.run(archive.script("lockstep.cli"));
+        if (surveyor.runtime(ROOT.at("subsystem", "undertow")).text("default-server").equals("lockstep")) {
+            server.run(archive.scriptForWebApplications());
+        }
         // The switch comes last: applications can start with the new default only once it runs. It has a reload of its own.
         if (arguments.goal() != Goal.SWITCH || surveyor.deployments().stream().filter(archive::runsAs).count() < 2) {
             reload("normal");

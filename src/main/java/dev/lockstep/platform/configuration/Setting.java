@@ -40,6 +40,8 @@ public enum Setting {
         "The number of threads that receive requests; only on WildFly (the server's)."),
     MAX_BODY_BYTES("lockstep.max-body-bytes", Shape.number("bytes", 1024, 1_073_741_824, 67_108_864),
         "The maximum length of a request body; longer ones get 413.", "QUEEN_MAX_BODY_BYTES"),
+    APPLICATION_MAX_BODY_BYTES("lockstep.application.max-body-bytes", Shape.number("bytes", 1024, 1_099_511_627_776L, 67_108_864),
+        "The same for your web applications on Lockstep's port; only on WildFly (the server's)."),
     ALLOWED_HOSTS("lockstep.allowed-hosts", Shape.text(""),
         "The host names that clients use for this server, with commas between; its addresses and localhost always count."
             + " Without a list, names are checked where a web page could abuse them (docs/security.md)."),

@@ -9,6 +9,7 @@ import dev.lockstep.platform.security.PayloadCipher;
 import dev.lockstep.platform.upgrade.OlderFormat;
 import dev.lockstep.platform.upgrade.UnopenedData;
 import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
 import jakarta.ejb.DependsOn;
 import jakarta.ejb.Singleton;
@@ -45,10 +46,17 @@ public class DatabaseMigration {
     private UnopenedData unopened;
     @Resource(lookup = "java:comp/env/jdbc/lockstep")
     private DataSource database;
+    private final PayaraPoolLog poolLog = new PayaraPoolLog();
 
     @PostConstruct
     void start() {
+        poolLog.addFilter();
         StartStep.run(this::migrate);
+    }
+
+    @PreDestroy
+    void stop() {
+        poolLog.removeFilter();
     }
 
     private void migrate() {

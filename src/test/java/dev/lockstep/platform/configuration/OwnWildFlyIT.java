@@ -2,9 +2,13 @@ package dev.lockstep.platform.configuration;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.host.Comparison;
+import dev.lockstep.host.Visitor;
+import dev.lockstep.host.WebApplications;
 import dev.lockstep.jms.DeadLetterBean;
 import dev.lockstep.jms.DeclaringServlet;
 import dev.lockstep.jms.GarbledBean;
@@ -102,6 +106,21 @@ class OwnWildFlyIT {
         assertTrue(server.http().get("/later/").text().startsWith("jdbc:postgresql:"));
         assertEquals(200, server.http().get("/openapi").status());
         assertThrows(UncheckedIOException.class, () -> applications.get("/"));
+        assertUpdatesAnOlderDedicatedServer();
+    }
+
+    /** With the configuration of 1.6.0, Lockstep warns until the installer has run again. */
+    private void assertUpdatesAnOlderDedicatedServer() throws IOException {
+        assertFalse(Files.readString(server.log()).contains("is not protected"));
+        server.administer("/subsystem=lockstep-host:remove", "/extension=dev.lockstep.host:remove",
+            "/subsystem=undertow/server=lockstep/host=lockstep/filter-ref=lockstep-contexts:remove",
+            "/subsystem=logging/logger=org.jboss.as.ejb3.invocation:write-attribute(name=level,value=OFF)", "reload");
+        await().untilAsserted(() -> assertLogged("later.war is not protected"));
+
+        server.installer().assertEnded(0);
+        server.administer(WebApplications.compared().stream().map(application -> "deploy " + file(application)).toArray(String[]::new));
+        Comparison comparison = new Comparison(Comparison.Server.ARCHIVE, Visitor.of(server.httpPort()), server.log());
+        assertAll(() -> comparison.assertLimitsBodies(64 << 20), comparison::assertLikeStock);
     }
 
     /** On WildFly Preview, a deployment fails with the server's. */

@@ -1,0 +1,100 @@
+package dev.lockstep.host;
+
+import io.undertow.util.URLUtils;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jboss.as.controller.AbstractBoottimeAddStepHandler;
+import org.jboss.as.controller.AttributeDefinition;
+import org.jboss.as.controller.Extension;
+import org.jboss.as.controller.ExtensionContext;
+import org.jboss.as.controller.ModelVersion;
+import org.jboss.as.controller.OperationContext;
+import org.jboss.as.controller.OperationFailedException;
+import org.jboss.as.controller.PathAddress;
+import org.jboss.as.controller.PathElement;
+import org.jboss.as.controller.ReloadRequiredRemoveStepHandler;
+import org.jboss.as.controller.ReloadRequiredWriteAttributeHandler;
+import org.jboss.as.controller.SimpleAttributeDefinitionBuilder;
+import org.jboss.as.controller.SimpleResourceDefinition;
+import org.jboss.as.controller.SubsystemRegistration;
+import org.jboss.as.controller.descriptions.NonResolvingResourceDescriptionResolver;
+import org.jboss.as.controller.operations.common.GenericSubsystemDescribeHandler;
+import org.jboss.as.controller.operations.common.Util;
+import org.jboss.as.controller.parsing.ExtensionParsingContext;
+import org.jboss.as.controller.parsing.ParseUtils;
+import org.jboss.as.controller.registry.ManagementResourceRegistration;
+import org.jboss.as.controller.registry.Resource;
+import org.jboss.as.server.AbstractDeploymentChainStep;
+import org.jboss.as.server.DeploymentProcessorTarget;
+import org.jboss.as.server.deployment.Phase;
+import org.jboss.dmr.ModelNode;
+import org.jboss.dmr.ModelType;
+import org.jboss.dmr.ValueExpression;
+import org.jspecify.annotations.NullMarked;
+
+/** The subsystem {@code lockstep-host}, which has a part in each deployment. */
+@NullMarked
+public class HostExtension implements Extension {
+    private static final String NAME = "lockstep-host";
+    private static final String NAMESPACE = "urn:lockstep:host:1.0";
+    private static final PathElement PATH = PathElement.pathElement("subsystem", NAME);
+    /** Text, because a wrong number would fail the subsystem, and the server would boot without it. */
+    private static final AttributeDefinition MAX_BODY = SimpleAttributeDefinitionBuilder.create("max-body-bytes", ModelType.STRING)
+        .setAllowExpression(true).setMinSize(0).build();
+    /** As in Lockstep's jboss-web.xml. */
+    private static final String CONTEXT_ROOT = "${lockstep.context-root,env.LOCKSTEP_CONTEXT_ROOT:/}";
+
+    @Override
+    public void initializeParsers(ExtensionParsingContext context) {
+        context.setSubsystemXmlMapping(NAME, NAMESPACE, (reader, operations) -> {
+            ModelNode add = Util.createAddOperation(PathAddress.pathAddress(PATH));
+            add.get(MAX_BODY.getName()).set(ParseUtils.readStringAttributeElement(reader, MAX_BODY.getName()));
+            operations.add(add);
+        });
+    }
+
+    @Override
+    public void initialize(ExtensionContext context) {
+        SubsystemRegistration subsystem = context.registerSubsystem(NAME, ModelVersion.create(1));
+        ManagementResourceRegistration model = subsystem.registerSubsystemModel(new SimpleResourceDefinition(PATH,
+            NonResolvingResourceDescriptionResolver.INSTANCE, new Addition(), ReloadRequiredRemoveStepHandler.INSTANCE) {
+            @Override
+            public void registerAttributes(ManagementResourceRegistration attributes) {
+                attributes.registerReadWriteAttribute(MAX_BODY, null, ReloadRequiredWriteAttributeHandler.INSTANCE);
+            }
+        });
+        model.registerOperationHandler(GenericSubsystemDescribeHandler.DEFINITION, GenericSubsystemDescribeHandler.INSTANCE);
+        subsystem.registerXMLElementWriter((writer, marshalling) -> {
+            marshalling.startSubsystemElement(NAMESPACE, true);
+            writer.writeAttribute(MAX_BODY.getName(), marshalling.getModelNode().get(MAX_BODY.getName()).asString());
+        });
+    }
+
+    /** The HTTP servers that no client can reach. */
+    private static Set<String> withoutListeners(OperationContext context) {
+        return context.readResourceFromRoot(PathAddress.pathAddress("subsystem", "undertow")).getChildren("server").stream()
+            .filter(server -> Stream.of("http-listener", "https-listener", "ajp-listener").noneMatch(server::hasChildren))
+            .map(Resource.ResourceEntry::getName).collect(Collectors.toSet());
+    }
+
+    private static final class Addition extends AbstractBoottimeAddStepHandler {
+        @Override
+        protected void performBoottime(OperationContext context, ModelNode operation, ModelNode model) throws OperationFailedException {
+            long maxBody = BodyLimit.parse(MAX_BODY.resolveModelAttribute(context, model).asString());
+            String root = URLUtils.normalizeSlashes(new ValueExpression(CONTEXT_ROOT).resolveString());
+            MissingFeatures features =
+                new MissingFeatures(context.readResourceFromRoot(PathAddress.EMPTY_ADDRESS, false).getChildrenNames("subsystem"));
+            Placement placement = new Placement(root, withoutListeners(context));
+            context.addStep(new AbstractDeploymentChainStep() {
+                @Override
+                protected void execute(DeploymentProcessorTarget target) {
+                    // before a message-driven bean or a missing class fails the deployment
+                    target.addDeploymentProcessor(NAME, Phase.PARSE, Phase.PARSE_WEB_DEPLOYMENT + 1, features);
+                    target.addDeploymentProcessor(NAME, Phase.POST_MODULE, Integer.MAX_VALUE - 2, placement);
+                    target.addDeploymentProcessor(NAME, Phase.POST_MODULE, Integer.MAX_VALUE - 1, new SharedListener(root, maxBody));
+                }
+            }, OperationContext.Stage.RUNTIME);
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package dev.lockstep.host;
+
+import dev.lockstep.host.app.Api;
+import dev.lockstep.host.app.Clerk;
+import dev.lockstep.host.app.ClosedDatabase;
+import dev.lockstep.host.app.Failures;
+import dev.lockstep.host.app.Inbox;
+import dev.lockstep.host.app.KeyMechanism;
+import dev.lockstep.host.app.Office;
+import dev.lockstep.host.app.QuietStreams;
+import dev.lockstep.host.app.Servlets;
+import dev.lockstep.host.app.Soap;
+import dev.lockstep.host.app.TokenApi;
+import java.nio.file.Path;
+import java.util.List;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.exporter.ZipExporter;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.jspecify.annotations.NullMarked;
+
+/** Ordinary web applications, which know nothing of Lockstep. */
+@NullMarked
+public final class WebApplications {
+    private WebApplications() {}
+
+    /** Those that {@link Comparison} calls. */
+    public static List<WebArchive> compared() {
+        return List.of(shop(), guarded(), tokens(), office(), books());
+    }
+
+    static WebArchive shop() {
+        return page("shop", "welcome").addClasses(Servlets.class, Api.class, QuietStreams.class)
+            .addClasses(Failures.class, Clerk.class, ClosedDatabase.class)
+            .setWebXML("web-applications/web.xml").add(new StringAsset("prices"), "price list.txt")
+            .add(new StringAsset("<jsp:include page='/echo'><jsp:param name='p' value='a&b ${param.q}'/></jsp:include>"), "page.jsp")
+            .addAsResource(new StringAsset("""
+                <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0"><persistence-unit name="shop"/></persistence>"""),
+                "META-INF/persistence.xml");
+    }
+
+    static WebArchive guarded() {
+        return war("guarded").addClasses(Api.class, KeyMechanism.class);
+    }
+
+    static WebArchive tokens() {
+        return war("tokens").addClass(TokenApi.class)
+            .addAsResource(new StringAsset("mp.jwt.verify.issuer=office"), "META-INF/microprofile-config.properties");
+    }
+
+    static WebArchive office() {
+        return war("office").addClass(Office.class).add(new StringAsset("<p>#{param.q} #{office.mailHost}</p>"), "page.xhtml")
+            .add(new StringAsset("<faces-config xmlns='https://jakarta.ee/xml/ns/jakartaee' version='4.0'/>"), "WEB-INF/faces-config.xml");
+    }
+
+    private static WebArchive books() {
+        return page("books", "books")
+            .add(new StringAsset("<jboss-web><context-root>/b&#252;cher</context-root></jboss-web>"), "WEB-INF/jboss-web.xml");
+    }
+
+    /** Those that a server of Lockstep may have to warn of. */
+    public static List<WebArchive> demanding() {
+        return List.of(page("ROOT", "home"), war("soap").addClass(Soap.class),
+            war("batch").addAsResource(new StringAsset("<job id='night'/>"), "META-INF/batch-jobs/night.xml"),
+            war("elsewhere").add(new StringAsset(
+                "<jboss-web><server-instance>default-server</server-instance><virtual-host>default-host</virtual-host></jboss-web>"),
+                "WEB-INF/jboss-web.xml"));
+    }
+
+    /** One that cannot even be deployed there. */
+    public static WebArchive failing() {
+        return war("inbox").addClass(Inbox.class).setWebXML(new StringAsset("""
+            <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
+              <login-config><auth-method>OIDC</auth-method></login-config>
+            </web-app>"""));
+    }
+
+    /** Writes an application into a folder, and returns its file. */
+    public static Path write(WebArchive application, Path folder) {
+        Path file = folder.resolve(application.getName());
+        application.as(ZipExporter.class).exportTo(file.toFile(), true);
+        return file;
+    }
+
+    private static WebArchive page(String name, String text) {
+        return war(name).add(new StringAsset(text), "index.html");
+    }
+
+    private static WebArchive war(String name) {
+        return ShrinkWrap.create(WebArchive.class, name + ".war");
+    }
+}

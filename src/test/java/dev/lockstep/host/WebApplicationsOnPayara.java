@@ -1,0 +1,48 @@
+package dev.lockstep.host;
+
+import dev.lockstep.testing.LockstepArchive;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+/** The comparison on a Payara Server that our scripts have set up. Only the profile {@code payara} runs this class. */
+@NullMarked
+@ArquillianTest
+@RunAsClient
+class WebApplicationsOnPayara {
+    @Deployment(name = "lockstep", testable = false, order = 0)
+    static WebArchive lockstep() {
+        return LockstepArchive.with();
+    }
+
+    @Deployment(name = "shop", testable = false, order = 1)
+    static WebArchive shop() {
+        return WebApplications.shop();
+    }
+
+    @Deployment(name = "guarded", testable = false, order = 1)
+    static WebArchive guarded() {
+        return WebApplications.guarded();
+    }
+
+    @Deployment(name = "tokens", testable = false, order = 1)
+    static WebArchive tokens() {
+        return WebApplications.tokens();
+    }
+
+    @Deployment(name = "office", testable = false, order = 1)
+    static WebArchive office() {
+        return WebApplications.office();
+    }
+
+    @Test
+    void runsThemAsAStockWildFlyDoes() throws IOException {
+        Visitor visitor = Visitor.of(Integer.getInteger("test.http.port"));
+        new Comparison(Comparison.Server.PAYARA, visitor, Path.of(System.getProperty("test.server.log"))).assertLikeStock();
+    }
+}
