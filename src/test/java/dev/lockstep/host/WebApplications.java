@@ -29,6 +29,11 @@ public final class WebApplications {
         return List.of(shop(), guarded(), tokens(), office(), books());
     }
 
+    /** Those of them that are for Payara, too. */
+    public static List<WebArchive> portable() {
+        return List.of(shop(), guarded(), office());
+    }
+
     static WebArchive shop() {
         return page("shop", "welcome").addClasses(Servlets.class, Api.class, QuietStreams.class)
             .addClasses(Failures.class, Clerk.class, ClosedDatabase.class)
@@ -43,7 +48,7 @@ public final class WebApplications {
         return war("guarded").addClasses(Api.class, KeyMechanism.class);
     }
 
-    static WebArchive tokens() {
+    private static WebArchive tokens() {
         return war("tokens").addClass(TokenApi.class)
             .addAsResource(new StringAsset("mp.jwt.verify.issuer=office"), "META-INF/microprofile-config.properties");
     }

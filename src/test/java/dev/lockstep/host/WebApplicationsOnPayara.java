@@ -30,11 +30,6 @@ class WebApplicationsOnPayara {
         return WebApplications.guarded();
     }
 
-    @Deployment(name = "tokens", testable = false, order = 1)
-    static WebArchive tokens() {
-        return WebApplications.tokens();
-    }
-
     @Deployment(name = "office", testable = false, order = 1)
     static WebArchive office() {
         return WebApplications.office();

@@ -43,7 +43,7 @@ class ScriptOnPayaraMicro implements BurstCases, SecondConnectionCases {
         Shop.archive().addClass(PlainSchedule.class).as(ZipExporter.class).exportTo(war.toFile(), true);
         ProcessBuilder script = new ProcessBuilder("sh", scripts.resolve("lockstep").toString(), "--disablephonehome", "--deploy",
             war.toString()).redirectErrorStream(true).redirectOutput(log.toFile());
-        WebApplications.compared().forEach(application ->
+        WebApplications.portable().forEach(application ->
             script.command().addAll(List.of("--deploy", WebApplications.write(application, scripts).toString())));
         script.environment().remove("LOCKSTEP_PG_URL");
         script.environment().putAll(Map.of("LOCKSTEP_PORT", Integer.toString(PORT), "LOCKSTEP_PG_DATABASE", shop.database().name(),

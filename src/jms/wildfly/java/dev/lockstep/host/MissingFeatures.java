@@ -15,9 +15,10 @@ import org.jboss.as.web.common.WarMetaData;
 import org.jboss.jandex.DotName;
 import org.jboss.metadata.web.spec.LoginConfigMetaData;
 import org.jboss.metadata.web.spec.WebMetaData;
+import org.jboss.modules.ModuleLoadException;
 import org.jspecify.annotations.NullMarked;
 
-/** Warns of an application that needs a subsystem which the server lacks. WildFly would ignore its annotations without a word. */
+/** Warns of an application that needs a part which the server lacks. WildFly would ignore its annotations without a word. */
 @NullMarked
 final class MissingFeatures implements DeploymentUnitProcessor {
     private static final System.Logger LOG = System.getLogger(MissingFeatures.class.getName());
@@ -34,21 +35,33 @@ final class MissingFeatures implements DeploymentUnitProcessor {
                 "Timeout")),
         new Feature("MicroProfile Reactive Messaging", "microprofile-reactive-messaging-smallrye",
             annotated("org.eclipse.microprofile.reactive.messaging", "Channel", "Incoming", "Outgoing")),
+        new Feature("MicroProfile Rest Client", "org.eclipse.microprofile.restclient",
+            annotated("org.eclipse.microprofile.rest.client.inject", "RegisterRestClient")),
         new Feature("MicroProfile LRA", "microprofile-lra-participant", annotated("org.eclipse.microprofile.lra.annotation.ws.rs", "LRA")));
 
-    private record Feature(String name, String subsystem, Predicate<DeploymentUnit> use) {}
+    /** @param part the name of a subsystem or a module */
+    private record Feature(String name, String part, Predicate<DeploymentUnit> use) {}
 
     private final List<Feature> missing;
 
     MissingFeatures(Set<String> subsystems) {
-        missing = FEATURES.stream().filter(feature -> !subsystems.contains(feature.subsystem())).toList();
+        missing = FEATURES.stream().filter(feature -> !subsystems.contains(feature.part()) && !hasModule(feature.part())).toList();
+    }
+
+    private static boolean hasModule(String name) {
+        try {
+            org.jboss.modules.Module.getBootModuleLoader().loadModule(name);
+            return true;
+        } catch (ModuleLoadException e) {
+            return false;
+        }
     }
 
     @Override
     public void deploy(DeploymentPhaseContext phase) {
         DeploymentUnit unit = phase.getDeploymentUnit();
         String needed = missing.stream().filter(feature -> feature.use().test(unit))
-            .map(feature -> feature.name() + " (subsystem " + feature.subsystem() + ")").collect(Collectors.joining(" and "));
+            .map(feature -> feature.name() + " (" + feature.part() + ")").collect(Collectors.joining(" and "));
         if (!needed.isEmpty()) {
             LOG.log(System.Logger.Level.WARNING, unit.getName() + " uses " + needed + ", which this server lacks. Run it on a WildFly"
                 + " that has this, and add Lockstep there with bin/install-into-wildfly (docs/install.md)");
