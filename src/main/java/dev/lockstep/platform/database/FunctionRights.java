@@ -9,43 +9,46 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class FunctionRights {
     private static final String OPEN_TO_ALL = """
-        select p.oid::regprocedure, concat(p.proname, ' ', p.proargnames[1]) from pg_proc p
+        select p.oid::regprocedure from pg_proc p
         where p.pronamespace = ?::regnamespace and p.prosecdef and has_function_privilege('public', p.oid, 'execute')
-        order by p.proname""";
+          and %s = any (?)
+        order by p.proname""".formatted(OwnObjects.SIGNATURE);
 
     private FunctionRights() {
     }
 
-    static void revokeFromPublic(DataSource database, Schema schema, Consumer<String> warnings) {
+    static void revokeFromPublic(DataSource database, Schema schema, OwnObjects own, Consumer<String> warnings) {
         List<String> revoked = MigrationSession.call(database, session -> {
-            List<String> open = session.texts(OPEN_TO_ALL, schema.quotedName());
+            List<String> open = findOpen(session, schema, own);
             open.forEach(function -> session.execute("revoke all on function " + function + " from public"));
             // PostgreSQL only warns if the user may not revoke
-            List<String> stillOpen = session.texts(OPEN_TO_ALL, schema.quotedName());
+            List<String> stillOpen = findOpen(session, schema, own);
             return open.stream().filter(function -> !stillOpen.contains(function)).toList();
         });
         if (!revoked.isEmpty()) {
             warnings.accept("Every role could call " + revoked + ", as after a restore without privileges. "
                 + "That is revoked; grant them to the roles of your applications (docs/own-transaction.md)");
         }
-        warnIfOpen(database, schema, warnings);
+        warnIfOpen(database, schema, own, warnings);
     }
 
-    static void warnIfOpen(DataSource database, Schema schema, Consumer<String> warnings) {
-        List<String> open = MigrationSession.call(database, session -> session.texts(OPEN_TO_ALL, schema.quotedName()));
+    static void warnIfOpen(DataSource database, Schema schema, OwnObjects own, Consumer<String> warnings) {
+        List<String> open = MigrationSession.call(database, session -> findOpen(session, schema, own));
         if (!open.isEmpty()) {
             warnings.accept(advice(open));
         }
     }
 
-    /** Fails if every role may call one of the functions that these scripts create. */
-    static void requireClosed(MigrationSession session, Schema schema, List<MigrationScript> scripts) {
-        List<String> ours = scripts.stream().flatMap(MigrationScript::functions).toList();
-        List<String> open = session.rows(OPEN_TO_ALL, schema.quotedName()).stream()
-            .filter(row -> ours.contains(row.get(1))).map(row -> row.get(0)).toList();
+    /** Fails if every role may call one of Lockstep's functions. */
+    static void requireClosed(MigrationSession session, Schema schema, OwnObjects own) {
+        List<String> open = findOpen(session, schema, own);
         if (!open.isEmpty()) {
             throw new IllegalStateException(advice(open));
         }
+    }
+
+    private static List<String> findOpen(MigrationSession session, Schema schema, OwnObjects own) {
+        return session.texts(OPEN_TO_ALL, schema.quotedName(), own.functions());
     }
 
     private static String advice(List<String> open) {

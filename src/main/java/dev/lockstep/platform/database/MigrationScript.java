@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.flywaydb.core.api.MigrationInfo;
 import org.jspecify.annotations.NullMarked;
@@ -16,10 +17,9 @@ record MigrationScript(int version, String file, String text) {
     /** The last script of 1.4.0, and the last that has a transaction of its own. */
     static final int LAST_SINGLE = 39;
 
-    private static final Pattern NAME = Pattern.compile("\\$\\{schema}\\.(\\w+)");
     private static final Pattern LOCKED = Pattern.compile("lock_for_migration\\('\\$\\{schema}\\.(\\w+)'\\)");
     private static final Pattern RELATION = Pattern.compile("create [a-z ]*(?:table|view|sequence) \\$\\{schema}\\.(\\w+)");
-    private static final Pattern FUNCTION = Pattern.compile("create [a-z ]*function \\$\\{schema}\\.(\\w+)\\(\\s*(?:out )?(\\w*)");
+    private static final Pattern FUNCTION = Pattern.compile("create [a-z ]*function \\$\\{schema}\\.(\\w+)\\(([^)]*)");
 
     /** Reads the scripts of these history entries, and skips entries for which this release has no script. */
     static List<MigrationScript> of(MigrationInfo... entries) {
@@ -39,11 +39,6 @@ record MigrationScript(int version, String file, String text) {
         return text.replace("${schema}", schema.quotedName());
     }
 
-    /** All objects that the script mentions. */
-    Stream<String> names() {
-        return find(NAME);
-    }
-
     /** The tables that the script passes to {@code lock_for_migration}. */
     Stream<String> lockedTables() {
         return find(LOCKED);
@@ -54,9 +49,16 @@ record MigrationScript(int version, String file, String text) {
         return find(RELATION);
     }
 
-    /** The functions that the script creates, each with its first argument, as in {@code ack receipt}. */
+    /** The functions that the script creates, each with the types of its arguments, as in {@code ack(text)}. */
     Stream<String> functions() {
-        return FUNCTION.matcher(text).results().map(found -> found.group(1) + " " + found.group(2));
+        return FUNCTION.matcher(text).results().map(found -> found.group(1) + "(" + inputTypes(found.group(2)) + ")");
+    }
+
+    /** Spells the types as PostgreSQL's catalog does. */
+    private static String inputTypes(String arguments) {
+        return Stream.of(arguments.split(",")).map(argument -> argument.strip().split("\\s+"))
+            .filter(words -> words.length > 1 && !words[0].equals("out"))
+            .map(words -> words[1].replace("timestamptz", "timestamp with time zone")).collect(Collectors.joining(", "));
     }
 
     private Stream<String> find(Pattern pattern) {

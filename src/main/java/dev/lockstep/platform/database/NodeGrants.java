@@ -1,7 +1,6 @@
 package dev.lockstep.platform.database;
 
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -34,10 +33,10 @@ final class NodeGrants {
             union all
             select 4, 'function', p.oid, p.oid::regprocedure::text, p.proacl, '{execute}'
             from pg_proc p join cell on cell.oid = p.pronamespace
-            where concat(p.proname, ' ', p.proargnames[1]) = any (?) and p.prorettype <> 'trigger'::regtype
+            where %s = any (?) and p.prorettype <> 'trigger'::regtype
               and p.proname not in ('lock_for_migration', 'grant_queue', 'revoke_queue', 'set_right')),
         needed as (select o.*, privilege, r.oid as role from objects o, unnest(o.privileges) privilege, pg_roles r where r.rolname = ?)
-        """;
+        """.formatted(OwnObjects.SIGNATURE);
     private static final String COMMANDS = NEEDED + """
         select format('grant %s on %s %s to %s', string_agg(privilege, ', '), kind, name, role::regrole) from needed
         where not exists (select from aclexplode(acl) a where a.grantee = role and lower(a.privilege_type collate "C") = privilege)
@@ -57,13 +56,13 @@ final class NodeGrants {
 
     private final MigrationSession session;
     private final Schema schema;
-    private final List<MigrationScript> scripts;
+    private final OwnObjects own;
 
     /** Covers the schema, its history, and the objects of these scripts. */
     NodeGrants(MigrationSession session, Schema schema, List<MigrationScript> scripts) {
         this.session = session;
         this.schema = schema;
-        this.scripts = scripts;
+        this.own = new OwnObjects(scripts);
     }
 
     static void requireRole(MigrationSession session, String role) {
@@ -105,10 +104,7 @@ final class NodeGrants {
     }
 
     private List<String> find(String query, String role) {
-        return session.texts(query, schema.name(),
-            Stream.concat(Stream.of("flyway_schema_history"), scripts.stream().flatMap(MigrationScript::relations))
-                .toArray(String[]::new),
-            scripts.stream().flatMap(MigrationScript::functions).toArray(String[]::new), role);
+        return session.texts(query, schema.name(), own.relations(), own.functions(), role);
     }
 
     /** Quotes a name for the log, on one line. */

@@ -31,13 +31,15 @@ final class SchemaCheck {
             throw unmigrated("has the schema of an older release (version " + state.version() + ")");
         }
         requireRights(state.applied());
-        SequenceCheck.run(database, schema);
+        OwnObjects own = new OwnObjects(state.applied());
+        SequenceCheck.run(database, schema, own);
         List<String> indexes = MigrationSession.call(database, session -> DeferredIndexes.missing(session, schema))
             .stream().map(DeferredIndexes.Index::name).toList();
         if (!indexes.isEmpty()) {
             LOG.log(System.Logger.Level.WARNING, "The cell " + schema.name() + " lacks the indexes " + indexes + ". " + REMEDY);
         }
-        FunctionRights.warnIfOpen(database, schema, warning -> LOG.log(System.Logger.Level.WARNING, warning));
+        FunctionRights.warnIfOpen(database, schema, own, warning -> LOG.log(System.Logger.Level.WARNING, warning));
+        ApplicationObjects.warnings(database, schema, own).forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
         return Integer.toString(state.version());
     }
 

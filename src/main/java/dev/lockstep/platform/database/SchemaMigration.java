@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.MigrationInfoService;
 import org.flywaydb.core.api.exception.FlywayValidateException;
 
 /**
@@ -121,13 +122,16 @@ final class SchemaMigration {
         preparation.accept(flyway);
         owner.takeOver(flyway);
         boolean hasMigrated = scripts.run() > 0;
-        String version = flyway.info().current().getVersion().getVersion();
+        MigrationInfoService history = flyway.info();
+        String version = history.current().getVersion().getVersion();
         if (hasMigrated) {
             owner.takeOver(flyway);
             LOG.log(System.Logger.Level.INFO, "Migrated the schema to version {0}", version);
         }
-        SequenceCheck.run(database, schema);
-        FunctionRights.revokeFromPublic(database, schema, warning -> LOG.log(System.Logger.Level.WARNING, warning));
+        OwnObjects own = new OwnObjects(MigrationScript.of(history.applied()));
+        SequenceCheck.run(database, schema, own);
+        FunctionRights.revokeFromPublic(database, schema, own, warning -> LOG.log(System.Logger.Level.WARNING, warning));
+        ApplicationObjects.warnings(database, schema, own).forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
         return version;
     }
 

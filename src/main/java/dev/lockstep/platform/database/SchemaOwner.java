@@ -27,14 +27,14 @@ final class SchemaOwner {
         order by r.oid = n.nspowner desc limit 1""";
     /** Indexes and the sequences of columns follow their table. */
     private static final String OF_OTHER_OWNERS = """
-        from (select c.relnamespace, c.relname, c.relowner, 'table', c.oid::regclass::text, c.relkind = 'r' from pg_class c
+        from (select c.relnamespace, c.relname::text, c.relowner, 'table', c.oid::regclass::text, c.relkind = 'r' from pg_class c
               where c.relkind in ('r', 'p', 'v') or c.relkind = 'S'
                   and not exists (select from pg_depend d where d.classid = c.tableoid and d.objid = c.oid and d.deptype in ('a', 'i'))
               union all
-              select p.pronamespace, p.proname, p.proowner, 'routine', p.oid::regprocedure::text, false from pg_proc p)
+              select p.pronamespace, %s, p.proowner, 'routine', p.oid::regprocedure::text, false from pg_proc p)
             as o (namespace, name, owner, kind, identity, is_table)
         join (%s) r on r.rolname <> pg_get_userbyid(o.owner)
-        where o.namespace = to_regnamespace(quote_ident(?))""".formatted(OWNER);
+        where o.namespace = to_regnamespace(quote_ident(?))""".formatted(OwnObjects.SIGNATURE, OWNER);
     /** Tables come first, so that each function can use them at any time. */
     private static final String COMMANDS = """
         select (select coalesce(max(format('select %s(%L);', l.oid::regproc, o.identity)), '') from pg_proc l
@@ -80,8 +80,8 @@ final class SchemaOwner {
 
     /** The schema may also hold objects of an application. */
     private static String[] namesInScripts(Flyway flyway) {
-        return Stream.concat(Stream.of(flyway.getConfiguration().getTable()),
-            MigrationScript.of(flyway.info().applied()).stream().flatMap(MigrationScript::names)).distinct().toArray(String[]::new);
+        OwnObjects own = new OwnObjects(MigrationScript.of(flyway.info().applied()));
+        return Stream.concat(Stream.of(own.relations()), Stream.of(own.functions())).toArray(String[]::new);
     }
 
     /** Takes the owner's role for the rest of the transaction. */

@@ -66,7 +66,7 @@ public final class SeparateMigration {
             });
         }
         perform(cell, session -> {
-            FunctionRights.requireClosed(session, cell, scripts);
+            FunctionRights.requireClosed(session, cell, new OwnObjects(scripts));
             // Citus moves no schema with an unlogged table
             if (session.finds(cell.sql(Citus.DISTRIBUTED)) && session.finds(cell.sql(HAS_UNLOGGED_RESERVE))) {
                 session.execute(cell.sql("truncate lockstep.disk_reserve; alter table lockstep.disk_reserve set logged"));

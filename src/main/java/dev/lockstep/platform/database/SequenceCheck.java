@@ -5,18 +5,18 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Advances sequences that are behind the numbers in their tables. Logical replication leaves them so, because it copies only rows. */
+/** Advances Lockstep's sequences if they are behind their tables. Logical replication leaves them so, because it copies only rows. */
 @NullMarked
 final class SequenceCheck {
     private static final System.Logger LOG = System.getLogger(SequenceCheck.class.getName());
     /** Clients may still hold higher numbers than the tables do: the id of a dropped partition, the version of a deleted key. */
     private static final long GAP = 1_000_000_000;
 
-    /** The tables whose ids come from a sequence. The user may have no permissions on an application's tables. */
+    /** The tables whose ids come from a sequence. */
     private static final String IDENTITIES = """
         select c.oid::regclass from pg_class c join pg_attribute a on a.attrelid = c.oid
         where c.relnamespace = ?::regnamespace and c.relkind = 'r' and a.attname = 'id' and a.attidentity <> ''
-          and has_table_privilege(c.oid, 'select')
+          and c.relname = any (?) and has_table_privilege(c.oid, 'select')
         order by c.relname""";
     private static final String MAY_ADVANCE = "select where has_sequence_privilege(?, 'select') and has_sequence_privilege(?, 'update')";
     private static final String DROPPED = "select max(partition_id) from lockstep.dropped_partition";
@@ -33,9 +33,9 @@ final class SequenceCheck {
     }
 
     /** Checks a migrated schema. Other nodes may be working in it. */
-    static void run(DataSource database, Schema schema) {
+    static void run(DataSource database, Schema schema, OwnObjects own) {
         List<String> shared = MigrationSession.call(database, session -> {
-            new SequenceCheck(session, schema).advanceAll();
+            new SequenceCheck(session, schema).advanceAll(own);
             return session.texts(schema.sql(SHARED_IDS));
         });
         if (!shared.isEmpty()) {
@@ -44,9 +44,9 @@ final class SequenceCheck {
         }
     }
 
-    private void advanceAll() {
+    private void advanceAll(OwnObjects own) {
         boolean wasMoved = false;
-        for (String table : session.texts(IDENTITIES, schema.quotedName())) {
+        for (String table : session.texts(IDENTITIES, schema.quotedName(), own.relations())) {
             String sequence = sequenceOf(table);
             if (session.finds(MAY_ADVANCE, sequence, sequence)) {
                 wasMoved |= advance(sequence, "select max(id) from " + table);

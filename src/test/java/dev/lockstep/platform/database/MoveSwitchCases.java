@@ -60,6 +60,8 @@ interface MoveSwitchCases {
     default void keepsTheRightOfARoleThatReachesTheNewServerLate() {
         Pair pair = servers().create("late");
         new SchemaMigration(pair.from.dataSource(), new Schema("lockstep"), "a test's database").run(Duration.ofSeconds(60));
+        pair.from.execute("create table lockstep.invoice (id smallint generated always as identity primary key);"
+            + " insert into lockstep.invoice default values");
         String output = pair.moveWith(1, "Fencing",
             () -> pair.from.execute("create role latecomer; select lockstep.grant_queue('consume', 'bills', 'latecomer')"));
         assertPrinted(output, "lacks roles.*: latecomer.*open again");
@@ -67,6 +69,7 @@ interface MoveSwitchCases {
         servers().newServer().execute("create role latecomer");
         pair.move(0);
         assertEquals(List.of("bills"), pair.to.texts("select pattern from lockstep.queue_rights where grantee = 'latecomer'"));
+        assertEquals(2, pair.to.number("select nextval('lockstep.invoice_id_seq')"), "an application's sequence moves too");
     }
 
     @Test

@@ -156,10 +156,12 @@ class SeparateMigrationIT {
         command.migrate(List.of(roles.node()));
         database.execute("grant execute on function lockstep.push to public");
         List<String> logged = new CopyOnWriteArrayList<>();
+        OwnObjects own = new SchemaMigration(database.dataSource(), SCHEMA, "a test's database")
+            .withDatabase(Duration.ZERO, flyway -> new OwnObjects(MigrationScript.of(flyway.info().applied())));
 
-        FunctionRights.revokeFromPublic(roles.asNode().dataSource(), SCHEMA, logged::add);
+        FunctionRights.revokeFromPublic(roles.asNode().dataSource(), SCHEMA, own, logged::add);
         assertRefused(() -> command(roles.asNode(), Map.of()).migrate(List.of()), "Every role can call [lockstep.push(");
-        FunctionRights.revokeFromPublic(roles.asOwner().dataSource(), SCHEMA, logged::add);
+        FunctionRights.revokeFromPublic(roles.asOwner().dataSource(), SCHEMA, own, logged::add);
 
         assertEquals(List.of(false, true), logged.stream().map(line -> line.contains("That is revoked")).toList());
         assertRefused(() -> command(roles.asNode(), Map.of()).migrate(List.of("pg_monitor")), "as the owner");
