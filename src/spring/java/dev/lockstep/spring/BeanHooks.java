@@ -79,6 +79,7 @@ final class BeanHooks implements BeanPostProcessor {
                 addListener(manager, CommitCheck.AFTER_LISTENERS);
             }
             addListener(manager, CallTransactions.LISTENER);
+            addListener(manager, FinishedTransactions.LISTENER);
             if (!firstManager.compareAndSet(null, manager)) {
                 addListener(Objects.requireNonNull(firstManager.get()), LatePushes.MARKS_INNER);
                 addListener(manager, LatePushes.MARKS_INNER);

@@ -54,6 +54,12 @@ final class LatePushes implements TransactionSynchronization {
         }
     }
 
+    /** Commits before event listeners run, because a failed push of theirs rolls the connection back. */
+    @Override
+    public int getOrder() {
+        return HIGHEST_PRECEDENCE;
+    }
+
     @Override
     public void beforeCompletion() {
         wasInTime = true;

@@ -113,7 +113,7 @@ public final class RecordedPushes {
 
     /** A push that would fail in production fails here too. But a slice without a transaction manager cannot have a transaction. */
     boolean lacksTransaction() {
-        return hasTransactions && !(TransactionSynchronizationManager.isActualTransactionActive()
+        return hasTransactions && !FinishedTransactions.hasAny() && !(TransactionSynchronizationManager.isActualTransactionActive()
             && TransactionSynchronizationManager.isSynchronizationActive());
     }
 

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.ConnectionProxy;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -62,9 +63,8 @@ final class SqlPushes {
             });
         } catch (RuntimeException | Error e) {
             // a part of the list may be written, and neither a timeout between two statements nor an error under autosave aborts
-            CommitCheck check = CommitCheck.of(database);
-            if (!check.readIsAborted()) {
-                check.setRollbackOnly();
+            if (!isAfterTransaction() && !CommitCheck.of(database).readIsAborted()) {
+                CommitCheck.of(database).setRollbackOnly();
             }
             throw e;
         }
@@ -72,7 +72,9 @@ final class SqlPushes {
     }
 
     private void hintAfterCommit() {
-        if (hint != null) {
+        if (hint != null && isAfterTransaction()) {
+            hint.hints().afterCommit();
+        } else if (hint != null) {
             hint.watch();
         }
     }
@@ -83,6 +85,11 @@ final class SqlPushes {
     }
 
     private boolean write(String queue, ConnectionCallback<Boolean> call) {
+        if (isAfterTransaction()) {
+            // the proxy would apply the timeout of the finished transaction
+            return Boolean.TRUE.equals(jdbc.execute((Connection proxy) ->
+                commitAlone(queue, call, ((ConnectionProxy) proxy).getTargetConnection())));
+        }
         CommitCheck check = CommitCheck.of(database);
         try {
             Boolean result = jdbc.execute((Connection connection) -> explained(queue, call, connection));
@@ -92,6 +99,27 @@ final class SqlPushes {
             check.readIsAborted();
             throw e;
         }
+    }
+
+    /** Uses the connection of the finished transaction, because a burst that asked for second ones would exhaust the pool. */
+    private static boolean commitAlone(String queue, ConnectionCallback<Boolean> call, Connection connection) throws SQLException {
+        boolean autoCommit = connection.getAutoCommit();
+        Ending ending = () -> {
+            connection.rollback();
+            connection.setAutoCommit(autoCommit);
+        };
+        connection.setAutoCommit(false);
+        try (ending) {
+            Boolean result = explained(queue, call, connection);
+            connection.commit();
+            return Boolean.TRUE.equals(result);
+        }
+    }
+
+    /** Its failure does not hide that of the push. */
+    private interface Ending extends AutoCloseable {
+        @Override
+        void close() throws SQLException;
     }
 
     private static @Nullable Boolean explained(String queue, ConnectionCallback<Boolean> call, Connection connection) throws SQLException {
@@ -113,6 +141,10 @@ final class SqlPushes {
     boolean isInTransaction() {
         return TransactionSynchronizationManager.isActualTransactionActive() && TransactionSynchronizationManager.isSynchronizationActive()
             && TransactionSynchronizationManager.hasResource(database);
+    }
+
+    boolean isAfterTransaction() {
+        return FinishedTransactions.holdsConnectionTo(database);
     }
 
     DataSource database() {

@@ -2,7 +2,6 @@ package dev.lockstep.spring;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.springframework.transaction.support.TransactionSynchronizationManager.registerSynchronization;
@@ -17,7 +16,6 @@ import jakarta.persistence.EntityManagerFactory;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
@@ -31,7 +29,6 @@ import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.annotation.Transactional;
-import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -44,7 +41,6 @@ class SpringTransactionsIT extends OnSharedServer {
     /** Each job stores a row and pushes a message, and then does what its name says. */
     @AutoConfigurationPackage(basePackageClasses = Row.class)
     static class Jobs {
-        private final CompletableFuture<RuntimeException> afterCommit = new CompletableFuture<>();
         @Autowired
         private LockstepTemplate lockstep;
         @Autowired
@@ -86,15 +82,6 @@ class SpringTransactionsIT extends OnSharedServer {
                 row.name = name;
                 EntityManagerFactoryUtils.getTransactionalEntityManager(entities).persist(row);
             }
-        }
-
-        @TransactionalEventListener
-        void pushTooLate(Job job) {
-            afterCommit.complete(assertThrows(RuntimeException.class, () -> lockstep.push(next, job)));
-        }
-
-        RuntimeException afterCommit() {
-            return afterCommit.getNow(null);
         }
     }
 
@@ -154,13 +141,11 @@ class SpringTransactionsIT extends OnSharedServer {
             transactions.executeWithoutResult(status -> {
                 jobs.store(name);
                 lockstep.push(next.name(), new Job(name));
-                context.publishEvent(new Job("too late"));
                 if (name.equals("undone")) {
                     status.setRollbackOnly();
                 }
             });
         }
-        assertInstanceOf(IllegalTransactionStateException.class, jobs.afterCommit());
         assertEquals(List.of("kept"), Row.names());
         Quiet.await(next.name());
         List<JsonNode> pushed = next.pop("batch", 10, "autoAck", true);
