@@ -20,6 +20,9 @@ public interface Lockstep {
      * undone. Several steps may join one transaction; each sees what the earlier ones wrote, and they can run into a deadlock, because each
      * keeps its locks. Without a transaction the step is committed when the call returns, and is repeated after a deadlock.
      *
+     * <p>After a transaction's completion, as in an {@code AFTER_SUCCESS} observer, the step also commits by itself. In a transaction that
+     * has timed out, it fails.
+     *
      * <p>On Payara this needs a second connection of the pool after a flush of EclipseLink, or while the caller has a connection open. A
      * burst of such calls can exhaust the pool: use {@link #applyAtCommit}, or allow two connections for each request.
      *

@@ -40,6 +40,8 @@ public class LockstepService implements Lockstep {
     private StepRules rules;
     @Inject
     private StepsAtCommit atCommit;
+    @Inject
+    private NoTransactionService outside;
     @EJB
     private Jobs jobs;
     @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
@@ -67,6 +69,10 @@ public class LockstepService implements Lockstep {
     }
 
     private StepResult check(Step step, Function<StepCall, StepResult> then) {
+        return CompletionCallback.isRunning(transaction.getTransactionStatus()) ? outside.call(() -> run(step, then)) : run(step, then);
+    }
+
+    private StepResult run(Step step, Function<StepCall, StepResult> then) {
         Caller caller = new Caller(step.tenant() == null ? Caller.DEFAULT_TENANT : step.tenant(), step.producer());
         boolean applied = false;
         try {
@@ -94,6 +100,9 @@ public class LockstepService implements Lockstep {
             case Status.STATUS_NO_TRANSACTION -> commit(call);
             case Status.STATUS_MARKED_ROLLBACK -> throw new StepFailedException(ErrorCode.RETRY.wireName(),
                 "the transaction that the step is to join is marked for rollback", true, false, null);
+            case Status.STATUS_ROLLING_BACK, Status.STATUS_ROLLEDBACK, Status.STATUS_UNKNOWN ->
+                throw new StepFailedException(ErrorCode.RETRY.wireName(), "the transaction that the step is to join has timed out or"
+                    + " failed. If the step is to commit by itself, apply it in a REQUIRES_NEW method", true, false, null);
             default -> joined.run(List.of(call), () -> steps.apply(call));
         };
     }

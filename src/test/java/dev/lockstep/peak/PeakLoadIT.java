@@ -9,7 +9,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 /** An application beside Lockstep whose requests take the whole pool. */
 @ArquillianTest
 @RunAsClient
-class PeakLoadIT implements BurstCases, SecondConnectionCases {
+class PeakLoadIT implements AfterCompletionCases, BurstCases, SecondConnectionCases {
     @Deployment(name = "lockstep", order = 1, testable = false)
     static WebArchive lockstep() {
         return LockstepArchive.with();

@@ -119,7 +119,8 @@ final class ServerTransport implements Transport {
         return switch (transactions.getTransactionStatus()) {
             case Status.STATUS_NO_TRANSACTION, Status.STATUS_COMMITTED -> Optional.empty();
             case Status.STATUS_ACTIVE, Status.STATUS_MARKED_ROLLBACK -> Optional.of(new Current());
-            default -> throw new StepFailedException("retry", "the transaction has timed out, or is ending", true, false, null);
+            default -> throw new StepFailedException("retry", "the transaction has timed out, or is ending."
+                + " To send independently of it, call a REQUIRES_NEW method", true, false, null);
         };
     }
 

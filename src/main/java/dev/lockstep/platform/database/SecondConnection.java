@@ -9,7 +9,8 @@ public final class SecondConnection {
     /** For calls that commit by themselves. */
     public static final String OF_OWN_COMMIT = DatabaseFailure.POOL_EXHAUSTED.message()
         + ". Inside a transaction, jobs(), Queues and some calls of Jakarta Messaging need a second connection: call them outside the"
-        + " transaction, or allow two connections for each request in the pool";
+        + " transaction, or allow two connections for each request in the pool. A step after a completed transaction can need one"
+        + " too, even with REQUIRES_NEW: use applyAtCommit inside the transaction";
     /** For steps in the transaction of a caller. */
     public static final String OF_JOINED_STEP = DatabaseFailure.POOL_EXHAUSTED.message()
         + ". On Payara, apply needs a second connection after a flush of EclipseLink, or while a Connection is open: use applyAtCommit,"

@@ -7,6 +7,7 @@ import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import jakarta.annotation.Resource;
 import jakarta.ejb.EJB;
+import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
@@ -15,12 +16,19 @@ import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.Transaction;
+import jakarta.transaction.TransactionManager;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.UserTransaction;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
+import javax.naming.InitialContext;
 import javax.sql.DataSource;
 
 /** Runs the words of a script in a JTA transaction, and rolls back unless one is {@code commit}. Answers "ok" or the failure. */
@@ -36,15 +44,20 @@ public class ShopServlet extends HttpServlet {
     private Lockstep lockstep;
     @Inject
     private ApiCalls api;
+    @Inject
+    private Event<Object> events;
+    @Resource
+    private TransactionSynchronizationRegistry registry;
 
     @Override
     protected void doPost(HttpServletRequest request, HttpServletResponse response) throws IOException {
         String id = UUID.randomUUID().toString();
-        response.getWriter().print(Round.outcomeOf(() -> {
+        List<String> outcomes = new ArrayList<>();
+        outcomes.add(Round.outcomeOf(() -> {
             transaction.begin();
             try {
                 for (String word : request.getParameter("script").split(",")) {
-                    run(word, request.getParameter("queue"), id);
+                    run(word, request.getParameter("queue"), id, outcomes);
                 }
             } finally {
                 if (transaction.getStatus() != Status.STATUS_NO_TRANSACTION) {
@@ -52,6 +65,20 @@ public class ShopServlet extends HttpServlet {
                 }
             }
         }));
+        response.getWriter().print(outcomes.stream().filter(outcome -> !outcome.equals("ok")).findFirst().orElse("ok"));
+    }
+
+    /** A word such as {@code onSuccess:apply} says when its rest runs. */
+    private void run(String word, String queue, String id, List<String> outcomes) throws Exception {
+        String[] parts = word.split(":", 2);
+        Runnable rest = () -> outcomes.add(Round.outcomeOf(() -> run(parts[1], queue, id, outcomes)));
+        switch (parts[0]) {
+            case "onSuccess" -> events.fire(new Observers.OnSuccess(rest));
+            case "onFailure" -> events.fire(new Observers.OnFailure(rest));
+            case "interposed" -> registry.registerInterposedSynchronization(new Afterwards(rest));
+            case "timedOut" -> runTimedOut(rest);
+            default -> run(word, queue, id);
+        }
     }
 
     private void run(String word, String queue, String id) throws Exception {
@@ -72,6 +99,40 @@ public class ShopServlet extends HttpServlet {
             }
             case "fillPool" -> Round.of(queue).fill(database);
             default -> Round.of(queue).call(word, api.ofCaller(word, queue, transaction::commit));
+        }
+    }
+
+    /** Runs the action in a new transaction, once that has timed out. */
+    @SuppressWarnings("BanJNDI")
+    private static void runTimedOut(Runnable action) throws Exception {
+        boolean onPayara = System.getProperty("jboss.home.dir") == null;
+        TransactionManager manager = InitialContext.doLookup((onPayara ? "java:appserver" : "java:jboss") + "/TransactionManager");
+        Transaction outer = manager.suspend();
+        manager.setTransactionTimeout(1);
+        manager.begin();
+        manager.setTransactionTimeout(0);
+        try {
+            while (manager.getStatus() != (onPayara ? Status.STATUS_MARKED_ROLLBACK : Status.STATUS_ROLLEDBACK)) {
+                Thread.sleep(20);
+            }
+            action.run();
+        } finally {
+            manager.rollback();
+            if (outer != null) {
+                manager.resume(outer);
+            }
+        }
+    }
+
+    private record Afterwards(Runnable action) implements Synchronization {
+        @Override
+        public void beforeCompletion() {
+            // only the completion matters
+        }
+
+        @Override
+        public void afterCompletion(int status) {
+            action.run();
         }
     }
 
