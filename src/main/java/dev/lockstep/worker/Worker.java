@@ -6,9 +6,9 @@ import dev.lockstep.hold.RetryBarrier;
 import dev.lockstep.internal.CallState;
 import dev.lockstep.internal.HotPartitionDetector;
 import dev.lockstep.internal.SequentialHandler;
+import dev.lockstep.platform.deployment.WildFlyApplication;
 import dev.lockstep.platform.error.FailureLog;
 import dev.lockstep.platform.error.LogText;
-import dev.lockstep.platform.health.DeploymentState;
 import dev.lockstep.worker.UncountedFailures.LateFailures;
 import dev.lockstep.worker.spi.DeployedHandler;
 import dev.lockstep.worker.spi.HandlerRegistration.Selecting;
@@ -51,6 +51,7 @@ final class Worker implements RunningHandler {
     private final UndeploymentDetector undeployment;
     private volatile HandlerPlan plan;
     private volatile boolean started;
+    private volatile boolean hasApplicationStarted;
     private volatile boolean abandoned;
 
     Worker(DeployedHandler handler, HandlerPlan plan, HandlerQueue queue, Services services) {
@@ -61,7 +62,7 @@ final class Worker implements RunningHandler {
         this.queue = queue;
         this.services = services;
         this.resting = selecting == null ? State.WAITING : State.IDLE;
-        this.undeployment = new UndeploymentDetector(() -> DeploymentState.isIncomplete(handler.type()), System::nanoTime);
+        this.undeployment = new UndeploymentDetector(() -> WildFlyApplication.isIncomplete(handler.type()), System::nanoTime);
         this.completer = new Completer(services.threads()::execute, () -> plan().concurrency(), e -> FAILURES.add(plan.name(), e));
         this.buffer = new PrefetchBuffer(services.sources().renewals());
         RetryBarrier barrier = new RetryBarrier(queue);
@@ -121,7 +122,7 @@ final class Worker implements RunningHandler {
 
     @Override
     public boolean isWorking() {
-        return started && !services.suspended().getAsBoolean() && !undeployment.isUnderWay();
+        return started && hasApplicationStarted && !services.suspended().getAsBoolean() && !undeployment.isUnderWay();
     }
 
     @Override
@@ -132,6 +133,12 @@ final class Worker implements RunningHandler {
     void markStarted() {
         abandoned = false;
         started = true;
+    }
+
+    /** Until this call, even a started handler takes no message. */
+    void noteApplicationStart() {
+        hasApplicationStarted = true;
+        resume();
     }
 
     /** Registers the group, so that it gets every message that is pushed from now on, and starts the slots. */

@@ -8,6 +8,7 @@ import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
+import dev.lockstep.platform.deployment.ApplicationStart;
 import dev.lockstep.platform.metrics.ConnectionPool;
 import dev.lockstep.pop.ReleaseRetries;
 import dev.lockstep.pull.Pulls;
@@ -32,6 +33,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -53,6 +55,10 @@ public class WorkerRuntime extends HandlerHost {
     @ApplicationScoped
     @Typed(OwnHandlers.class)
     public static class OwnHandlers extends HandlerDeployment {
+    }
+
+    /** A deployment whose handlers and schedules wait until its application has started. */
+    private record Waiting(ApplicationStart start, List<ScheduleDefinition> schedules) {
     }
 
     @Inject
@@ -92,6 +98,7 @@ public class WorkerRuntime extends HandlerHost {
     @Inject
     private Settings settings;
     private final Map<HandlerDeployment, List<Worker>> deployed = new HashMap<>();
+    private final Map<HandlerDeployment, Waiting> waiting = new ConcurrentHashMap<>();
     private String lastRefusal;
 
     /** Runs before the handlers of this deployment are found. */
@@ -106,6 +113,7 @@ public class WorkerRuntime extends HandlerHost {
         if (!Cell.current().isFirst()) {
             return;
         }
+        waiting.clear();
         stop(all());
         close();
         scheduling.releaseAll();
@@ -120,6 +128,8 @@ public class WorkerRuntime extends HandlerHost {
     }
 
     private void deployInCell(HandlerDeployment deployment, List<DeployedHandler> handlers) {
+        // a failed predecessor must not count against the pool
+        checkStarts();
         Worker.Services services = new Worker.Services(transactional, regular,
             new MessageSource.Services(messages, leases, renewals, releases, transaction, pulls),
             new HandlerCall.Services(steps, sql, metrics), threads, Cell.bound(threads::isSuspended)::get);
@@ -132,13 +142,41 @@ public class WorkerRuntime extends HandlerHost {
         List<ScheduleDefinition> schedules = handlers.stream().filter(handler -> handler.schedule() != null).map(HandlerPlan::schedule).toList();
         List<Worker> starting = workers.stream().filter(worker -> worker.plan().startsOnDeployment()).toList();
         declared.declare(queuesOf(deployment));
-        markStarted(starting, () -> deployed.put(deployment, workers));
+        ApplicationStart start = ApplicationStart.of(classLoaderOf(deployment));
+        markStarted(starting, () -> {
+            deployed.put(deployment, workers);
+            waiting.put(deployment, new Waiting(start, schedules));
+        });
         handlers.forEach(HandlerWarnings::checkNames);
         handlers.forEach(handler -> HandlerWarnings.of(handler).forEach(text -> LOG.log(System.Logger.Level.WARNING, text)));
         workers.stream().map(Worker::plan).forEach(plan -> ignoredBackoff.check(plan.name(), plan.queue(), plan.retry().delayMillis(),
             plan.retry().multiplier(), plan.retry().maxDelayMillis()));
         starting.forEach(this::open);
-        scheduling.declare(nameOf(deployment), schedules);
+        checkStarts();
+    }
+
+    /** Asks the server, because no event follows a whole application's start, and the beans of a failed one may never be told to end. */
+    private void checkStarts() {
+        waiting.forEach((deployment, one) -> {
+            switch (one.start().phase()) {
+                case STARTED -> admit(deployment, one);
+                case FAILED -> discardFailed(deployment);
+                case STARTING -> { }
+            }
+        });
+    }
+
+    private synchronized void admit(HandlerDeployment deployment, Waiting one) {
+        if (waiting.remove(deployment, one)) {
+            scheduling.declare(nameOf(deployment), one.schedules());
+            deployed.get(deployment).forEach(Worker::noteApplicationStart);
+            endUnusedThreads();
+        }
+    }
+
+    private void discardFailed(HandlerDeployment deployment) {
+        discard(deployment);
+        LOG.log(System.Logger.Level.INFO, "The deployment of {0} has failed, so it takes no messages", nameOf(deployment));
     }
 
     /** Marks all of the workers as started or none, so that handlers that start at the same time share the connection pool's limit. */
@@ -157,8 +195,8 @@ public class WorkerRuntime extends HandlerHost {
         lastRefusal = null;
         whenAllowed.run();
         added.forEach(Worker::markStarted);
-        if (!added.isEmpty()) {
-            threads.start(() -> all().forEach(Worker::resume));
+        if (!added.isEmpty() || !waiting.isEmpty()) {
+            threads.start(() -> all().forEach(Worker::resume), this::checkStarts);
         }
     }
 
@@ -186,13 +224,17 @@ public class WorkerRuntime extends HandlerHost {
     @Override
     protected void undeploy(HandlerDeployment deployment) {
         List<Worker> workers;
+        boolean wasAdmitted;
         synchronized (this) {
             workers = deployed.remove(deployment);
+            wasAdmitted = waiting.remove(deployment) == null;
         }
         if (workers != null) {
             Cell.first().run(() -> {
                 stop(workers);
-                scheduling.release(nameOf(deployment));
+                if (wasAdmitted) {
+                    scheduling.release(nameOf(deployment));
+                }
             });
         }
     }
@@ -229,10 +271,12 @@ public class WorkerRuntime extends HandlerHost {
                     "the handler {0} does not return; its messages are delivered again", worker.plan().name()));
             }
         }
-        synchronized (this) {
-            if (all().stream().noneMatch(Worker::isStarted)) {
-                threads.end();
-            }
+        endUnusedThreads();
+    }
+
+    private synchronized void endUnusedThreads() {
+        if (waiting.isEmpty() && all().stream().noneMatch(Worker::isStarted)) {
+            threads.end();
         }
     }
 

@@ -30,8 +30,9 @@ public class WorkerThreads implements PeriodicJob {
     private final AtomicInteger number = new AtomicInteger();
     private ThreadPoolExecutor handlers;
     private volatile boolean suspended;
-    /** Null while no handler is started. */
+    /** Null while no handler is started, and no application is starting. */
     private volatile Runnable resume;
+    private volatile Runnable checkStarts;
     private volatile Run latestRun;
     private int runs;
 
@@ -53,8 +54,12 @@ public class WorkerThreads implements PeriodicJob {
         return thread;
     }
 
-    /** @param resumeSlots restarts slots that had to stop; called several times a second */
-    void start(Runnable resumeSlots) {
+    /**
+     * @param resumeSlots restarts slots that had to stop; called several times a second
+     * @param checkStarts looks at the applications that are starting; called in each run
+     */
+    void start(Runnable resumeSlots, Runnable checkStarts) {
+        this.checkStarts = checkStarts;
         resume = resumeSlots;
         Run run = latestRun;
         if (run != null) {
@@ -95,5 +100,6 @@ public class WorkerThreads implements PeriodicJob {
             suspended = ServerSuspension.isSuspended();
             resumeSlots.run();
         }
+        checkStarts.run();
     }
 }

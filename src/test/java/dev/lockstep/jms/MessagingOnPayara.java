@@ -7,6 +7,9 @@ import dev.lockstep.testing.Http;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.PayaraServer;
 import dev.lockstep.testing.TestDatabase;
+import dev.lockstep.worker.setup.HeldStart;
+import dev.lockstep.worker.setup.Starts;
+import dev.lockstep.worker.setup.StartsBean;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
@@ -43,11 +46,19 @@ class MessagingOnPayara {
         return ShrinkWrap.create(WebArchive.class, "sources.war").addClass(TwoSourcesBean.class);
     }
 
+    @Deployment(name = "migrating", testable = false, managed = false)
+    static WebArchive migrating() {
+        return HeldStart.war("migrating.war", StartsBean.class, Starts.InListener.class);
+    }
+
     @Test
     void runsMessageDrivenBeans() throws Exception {
         PayaraServer server = new PayaraServer();
         server.installJms();
         server.nameThePool("jdbc/orders");
+        new HeldStart(Broker.ofTestServer(), TestDatabase.ofTestServer())
+            .assertOnlyASuccessfulStartTakesJobs(() -> deployer.deploy("migrating"));
+        deployer.undeploy("migrating");
         deployer.deploy("sources");
         try {
             Awaitility.await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertEquals(List.of("jdbc/__default"),

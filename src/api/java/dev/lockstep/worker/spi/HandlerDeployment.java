@@ -80,6 +80,10 @@ public abstract class HandlerDeployment implements Workers {
         return getClass().getName();
     }
 
+    ClassLoader applicationLoader() {
+        return getClass().getClassLoader();
+    }
+
     boolean takes(Class<?> handler) {
         return true;
     }
@@ -93,7 +97,7 @@ public abstract class HandlerDeployment implements Workers {
             .collect(Collectors.toSet());
     }
 
-    /** The deployment has started, so its handlers start. */
+    /** Registers the handlers. They take no message until the whole application has started, and none if its deployment fails. */
     protected void deploy(@Observes @Initialized(ApplicationScoped.class) Object started) throws NamingException {
         // not injected: not every server does that for a class outside the deployment, such as one in the library folder of a Payara domain
         ContextService contexts = InitialContext.doLookup("java:comp/DefaultContextService");

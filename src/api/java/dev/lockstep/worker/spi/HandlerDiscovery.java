@@ -50,6 +50,11 @@ public class HandlerDiscovery implements ServletContainerInitializer {
         }
 
         @Override
+        ClassLoader applicationLoader() {
+            return war;
+        }
+
+        @Override
         boolean takes(Class<?> handler) {
             return war.equals(handler.getClassLoader()) && !HandlerHost.handlerTypes().contains(handler);
         }

@@ -16,7 +16,7 @@ public abstract class HandlerHost implements Workers {
     private static final Map<HandlerDeployment, List<DeployedHandler>> DEPLOYED = new HashMap<>();
     private static HandlerHost open;
 
-    /** Registers a deployment's handlers, and starts those that start automatically. */
+    /** Registers a deployment's handlers. They take messages once their application has started. */
     protected abstract void deploy(HandlerDeployment deployment, List<DeployedHandler> handlers);
 
     /** Stops a deployment's handlers and removes them. */
@@ -59,6 +59,16 @@ public abstract class HandlerHost implements Workers {
     /** The queues that a deployment declares. */
     protected static List<QueueDefinition> queuesOf(HandlerDeployment deployment) {
         return deployment.queues();
+    }
+
+    /** A class loader of the application that a deployment belongs to. */
+    protected static ClassLoader classLoaderOf(HandlerDeployment deployment) {
+        return deployment.applicationLoader();
+    }
+
+    /** Removes a deployment whose application has failed to start. */
+    protected static void discard(HandlerDeployment deployment) {
+        leave(deployment);
     }
 
     static List<HandlerDeployment> deployments() {

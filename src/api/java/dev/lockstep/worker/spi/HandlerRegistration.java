@@ -9,12 +9,13 @@ import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** A handler that a library registers at run time. It runs until this is closed. */
+/** A handler that a library registers at run time. It runs once the application of its class has started, until this is closed. */
 @NullMarked
 public final class HandlerRegistration implements AutoCloseable {
     private final HandlerDeployment deployment;
@@ -27,11 +28,16 @@ public final class HandlerRegistration implements AutoCloseable {
         }
     }
 
-    private HandlerRegistration(String name) {
+    private HandlerRegistration(Class<?> type) {
         deployment = new HandlerDeployment() {
             @Override
             String deploymentName() {
-                return HandlerRegistration.class.getName() + " " + name;
+                return HandlerRegistration.class.getName() + " " + type.getName();
+            }
+
+            @Override
+            ClassLoader applicationLoader() {
+                return Objects.requireNonNullElse(type.getClassLoader(), super.applicationLoader());
             }
 
             @Override
@@ -68,7 +74,7 @@ public final class HandlerRegistration implements AutoCloseable {
         if (handler instanceof Selecting && !all.group().isEmpty()) {
             throw new IllegalArgumentException("a handler with a group selects by where");
         }
-        HandlerRegistration registration = new HandlerRegistration(type.getName());
+        HandlerRegistration registration = new HandlerRegistration(type);
         HandlerHost.enter(registration.deployment,
             List.of(new DeployedHandler(type, all, null, handler, null, new NoObservers<>(), context)));
         return registration;

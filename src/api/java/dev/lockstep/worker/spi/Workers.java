@@ -4,7 +4,7 @@ package dev.lockstep.worker.spi;
 public interface Workers {
     /**
      * Starts a handler. Does nothing if it runs already. Call it outside a transaction: it registers the handler's group on a connection
-     * of its own, and only later if the pool is empty.
+     * of its own, and only later if the pool is empty. While its application is starting, the handler takes no message yet.
      *
      * @throws IllegalArgumentException if no such handler is deployed
      * @throws IllegalStateException if the database pool is too small for it

@@ -1,12 +1,11 @@
 package dev.lockstep.platform.database;
 
+import dev.lockstep.platform.deployment.PayaraApplication;
 import jakarta.persistence.Cache;
 import jakarta.persistence.EntityManagerFactory;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -91,34 +90,11 @@ public final class ApplicationCaches {
     }
 
     private static List<EntityManagerFactory> onPayara(ClassLoader application) throws ReflectiveOperationException {
-        Class<?> registries = Class.forName("org.glassfish.internal.data.ApplicationRegistry");
-        Class<?> descriptors = Class.forName("com.sun.enterprise.deployment.Application");
-        Object registry = Class.forName("org.glassfish.internal.api.Globals").getMethod("get", Class.class).invoke(null, registries);
-        List<ClassLoader> loaders = Stream.iterate(application, Objects::nonNull, ClassLoader::getParent).toList();
-        List<Object> owners = new ArrayList<>();
-        for (Object name : all(registry, "getAllApplicationNames")) {
-            Object deployed = registries.getMethod("get", String.class).invoke(registry, name);
-            Object loader = deployed == null ? null : get(deployed, "getAppClassLoader");
-            // an EAR's class loader is a child of its libraries' loader, and the parent of its WARs' loaders
-            boolean isOwn = deployed != null && loader instanceof ClassLoader own
-                && (loaders.contains(own) || application.equals(own.getParent()) || all(deployed, "getClassLoaders").contains(application));
-            if (isOwn && deployed != null) {
-                Object descriptor = deployed.getClass().getMethod("getMetaData", Class.class).invoke(deployed, descriptors);
-                if (descriptor != null) {
-                    owners.add(descriptor);
-                    owners.addAll(all(descriptor, "getBundleDescriptors"));
-                }
-            }
-        }
         List<EntityManagerFactory> units = new ArrayList<>();
-        for (Object owner : owners) {
-            all(owner, "getEntityManagerFactories").forEach(unit -> units.add((EntityManagerFactory) unit));
+        for (PayaraApplication deployed : PayaraApplication.using(application)) {
+            deployed.persistenceUnits().forEach(unit -> units.add((EntityManagerFactory) unit));
         }
         return units;
-    }
-
-    private static List<Object> all(Object owner, String getter) throws ReflectiveOperationException {
-        return get(owner, getter) instanceof Collection<?> some ? new ArrayList<>(some) : List.of();
     }
 
     private static @Nullable Object get(Object owner, String getter) throws ReflectiveOperationException {

@@ -1,0 +1,52 @@
+package dev.lockstep.platform.deployment;
+
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** Follows one start of an application. If the server does not report it, the application counts as started. */
+@NullMarked
+public final class ApplicationStart {
+    private static final System.Logger LOG = System.getLogger(ApplicationStart.class.getName());
+
+    private interface Question {
+        StartPhase ask() throws ReflectiveOperationException;
+    }
+
+    private final Question question;
+
+    private ApplicationStart(Question question) {
+        this.question = question;
+    }
+
+    /** Follows the application that this class loader belongs to. */
+    public static ApplicationStart of(ClassLoader loader) {
+        try {
+            Optional<WildFlyApplication> onWildFly = WildFlyApplication.of(loader);
+            if (onWildFly.isPresent()) {
+                return new ApplicationStart(onWildFly.get()::phase);
+            }
+            Optional<PayaraApplication> onPayara = PayaraApplication.using(loader).stream().findFirst();
+            if (onPayara.isPresent()) {
+                return new ApplicationStart(onPayara.get()::phase);
+            }
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            warn(e);
+            return new ApplicationStart(() -> StartPhase.STARTED);
+        }
+        // on Payara, an application may have failed before Lockstep started
+        return new ApplicationStart(() -> PayaraApplication.isModuleLoader(loader) ? StartPhase.FAILED : StartPhase.STARTED);
+    }
+
+    public StartPhase phase() {
+        try {
+            return question.ask();
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            warn(e);
+            return StartPhase.STARTED;
+        }
+    }
+
+    private static void warn(Exception failure) {
+        LOG.log(System.Logger.Level.WARNING, "The server does not say whether an application has started. Its handlers start now", failure);
+    }
+}

@@ -1,0 +1,98 @@
+package dev.lockstep.platform.deployment;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** One deployment of an application in Payara's registry. */
+@NullMarked
+public final class PayaraApplication {
+    private static final Set<String> MODULE_LOADERS =
+        Set.of("org.glassfish.web.loader.WebappClassLoader", "org.glassfish.javaee.full.deployment.EarClassLoader");
+
+    /** Payara's {@code ApplicationInfo}. */
+    private final Object entry;
+
+    private PayaraApplication(Object entry) {
+        this.entry = entry;
+    }
+
+    /** The applications that this class loader belongs to. None on another server. */
+    public static List<PayaraApplication> using(ClassLoader loader) throws ReflectiveOperationException {
+        List<ClassLoader> ancestors = Stream.iterate(loader, Objects::nonNull, ClassLoader::getParent).toList();
+        List<PayaraApplication> found = new ArrayList<>();
+        for (Object entry : entries()) {
+            // an EAR's class loader is a child of its libraries' loader, and the parent of its WARs' loaders
+            if (get(entry, "getAppClassLoader") instanceof ClassLoader own
+                && (ancestors.contains(own) || loader.equals(own.getParent()) || all(entry, "getClassLoaders").contains(loader))) {
+                found.add(new PayaraApplication(entry));
+            }
+        }
+        return found;
+    }
+
+    /** Whether Payara has created this class loader for a WAR or an EAR. */
+    static boolean isModuleLoader(ClassLoader loader) {
+        return MODULE_LOADERS.contains(loader.getClass().getName());
+    }
+
+    StartPhase phase() throws ReflectiveOperationException {
+        if (!entries().contains(entry)) {
+            return StartPhase.FAILED;
+        }
+        List<Object> parts = all(entry, "getModuleInfos");
+        parts.add(entry);
+        for (Object part : parts) {
+            if (!Boolean.TRUE.equals(get(part, "isRunning"))) {
+                return StartPhase.STARTING;
+            }
+        }
+        return StartPhase.STARTED;
+    }
+
+    /** The entity manager factories of the application and its modules. */
+    public List<Object> persistenceUnits() throws ReflectiveOperationException {
+        Object descriptor = entry.getClass().getMethod("getMetaData", Class.class)
+            .invoke(entry, Class.forName("com.sun.enterprise.deployment.Application"));
+        if (descriptor == null) {
+            return List.of();
+        }
+        List<Object> units = all(descriptor, "getEntityManagerFactories");
+        for (Object module : all(descriptor, "getBundleDescriptors")) {
+            units.addAll(all(module, "getEntityManagerFactories"));
+        }
+        return units;
+    }
+
+    private static List<Object> entries() throws ReflectiveOperationException {
+        Class<?> globals;
+        try {
+            globals = Class.forName("org.glassfish.internal.api.Globals");
+        } catch (ClassNotFoundException onAnotherServer) {
+            return List.of();
+        }
+        Class<?> registries = Class.forName("org.glassfish.internal.data.ApplicationRegistry");
+        Object registry = globals.getMethod("get", Class.class).invoke(null, registries);
+        List<Object> entries = new ArrayList<>();
+        // the registry takes this lock for its changes, but not for its getters
+        synchronized (registry) {
+            for (Object name : all(registry, "getAllApplicationNames")) {
+                entries.add(registries.getMethod("get", String.class).invoke(registry, name));
+            }
+        }
+        return entries;
+    }
+
+    private static List<Object> all(Object owner, String getter) throws ReflectiveOperationException {
+        return get(owner, getter) instanceof Collection<?> some ? new ArrayList<>(some) : new ArrayList<>();
+    }
+
+    private static @Nullable Object get(Object owner, String getter) throws ReflectiveOperationException {
+        return owner.getClass().getMethod(getter).invoke(owner);
+    }
+}
