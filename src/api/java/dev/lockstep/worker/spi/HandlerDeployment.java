@@ -99,6 +99,10 @@ public abstract class HandlerDeployment implements Workers {
 
     /** Registers the handlers. They take no message until the whole application has started, and none if its deployment fails. */
     protected void deploy(@Observes @Initialized(ApplicationScoped.class) Object started) throws NamingException {
+        // in an EAR, the bean of an EJB module may get this event again for each WAR
+        if (HandlerHost.deployments().contains(this)) {
+            return;
+        }
         // not injected: not every server does that for a class outside the deployment, such as one in the library folder of a Payara domain
         ContextService contexts = InitialContext.doLookup("java:comp/DefaultContextService");
         payara = payaraTransactions();

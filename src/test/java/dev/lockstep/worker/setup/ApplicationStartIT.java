@@ -3,6 +3,7 @@ package dev.lockstep.worker.setup;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.Management;
@@ -101,8 +102,9 @@ class ApplicationStartIT extends SetupCase {
     }
 
     @Test
-    void anEjbModuleWaitsForTheWarOfItsEar() {
+    void anEjbModuleWaitsForTheWarOfItsEar() throws IOException {
         assertWaits("modules");
+        assertTrue(timesLogged(Starts.Jobs.class.getName(), "handles messages") <= 2, "each deployment registers the handler only once");
     }
 
     @Test

@@ -66,10 +66,14 @@ abstract class SetupCase {
 
     /** Whether one line has all these parts. */
     boolean isLogged(String... parts) throws IOException {
+        return timesLogged(parts) > 0;
+    }
+
+    long timesLogged(String... parts) throws IOException {
         String all = logged();
         // shorter while a file is being rotated
         return all.substring(Math.min(all.length(), loggedBefore)).lines()
-            .anyMatch(line -> Stream.of(parts).allMatch(line::contains));
+            .filter(line -> Stream.of(parts).allMatch(line::contains)).count();
     }
 
     void awaitLogged(String... parts) {
