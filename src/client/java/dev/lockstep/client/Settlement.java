@@ -1,6 +1,7 @@
 package dev.lockstep.client;
 
 import dev.lockstep.step.Ack;
+import dev.lockstep.step.AckError;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepFailedException;
 import dev.lockstep.step.StepRefusedException;
@@ -74,8 +75,9 @@ final class Settlement implements Completion.Owner {
         cause = () -> failure;
         ConsumerContext.LOG.log(level, "The handler of queue " + received.message().queue() + " failed for message "
             + received.message().transactionId() + (failure == null ? ": " + error : ""), failure);
-        return failure != null && Failures.isFinal(failure) ? received.ack().deadLetter(error)
-            : received.ack().failed(error).delay(context.subscription().delayAfter(leased.failures() + 1));
+        String report = AckError.write(error, failure);
+        return failure != null && Failures.isFinal(failure) ? received.ack().deadLetter(report)
+            : received.ack().failed(report).delay(context.subscription().delayAfter(leased.failures() + 1));
     }
 
     Result settle(Ack outcome) {
@@ -172,7 +174,8 @@ final class Settlement implements Completion.Owner {
     @Override
     public void onDeadLetter(Ack ack) {
         try {
-            context.subscription().observer().onDeadLetter(received, Objects.toString(ack.error(), ""), cause.get());
+            String reason = Objects.toString(AckError.read(ack.error()).error(), "");
+            context.subscription().observer().onDeadLetter(received, reason, cause.get());
         } catch (Throwable e) {
             ConsumerContext.LOG.log(Level.WARNING, "The observer failed at the dead letter of " + subject(), e);
         }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.lockstep.internal.WireText;
 import dev.lockstep.step.Ack;
+import dev.lockstep.step.AckError;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepFailedException;
 import dev.lockstep.step.StepRefusedException;
@@ -15,7 +16,9 @@ import java.net.http.HttpConnectTimeoutException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +50,7 @@ final class Submission {
     private @Nullable StepFailedException unknown;
     private Remedy remedy = Remedy.NONE;
     private int refusalsInARow;
-    private @Nullable String plainBody;
+    private List<String> plainerBodies = List.of();
 
     /**
      * Sends nothing yet.
@@ -135,17 +138,33 @@ final class Submission {
         return step.operations().stream().filter(Ack.class::isInstance).map(Ack.class::cast).filter(ack -> ack.error() != null).toList();
     }
 
-    /** The text names no class, because firewalls refuse some of those too. */
+    /** First without the causes, so that they never cost a dead letter its reason. */
+    private List<String> plainerBodies(int status) {
+        // it names no class, because firewalls refuse some of those too
+        String plain = bodyWith(error -> "The error text was refused with HTTP " + status + ". See the log of the consumer");
+        UnaryOperator<String> withoutCauses = error -> Objects.toString(AckError.read(error).error());
+        boolean hasCauses = acksWithError().stream().anyMatch(ack -> !withoutCauses.apply(ack.error()).equals(ack.error()));
+        return hasCauses ? List.of(bodyWith(withoutCauses), plain) : List.of(plain);
+    }
+
+    private String bodyWith(UnaryOperator<String> errors) {
+        ObjectNode copy = tree.deepCopy();
+        copy.remove("pop");
+        StepJson.stream(copy.path("operations")).filter(part -> part.hasNonNull("error"))
+            .forEach(ack -> ((ObjectNode) ack).put("error", errors.apply(ack.path("error").asText())));
+        return copy.toString();
+    }
+
     private StepAnswer sendPlainText(StepAnswer refusal) {
-        if (plainBody == null) {
-            String text = "The error text was refused with HTTP " + refusal.status() + ". See the log of the consumer";
-            ObjectNode plain = tree.deepCopy();
-            plain.remove("pop");
-            StepJson.stream(plain.path("operations")).filter(part -> part.hasNonNull("error"))
-                .forEach(ack -> ((ObjectNode) ack).put("error", text));
-            plainBody = plain.toString();
+        if (plainerBodies.isEmpty()) {
+            plainerBodies = plainerBodies(refusal.status());
         }
-        StepAnswer answer = answer(plainBody);
+        StepAnswer answer = refusal;
+        for (String plainer : plainerBodies) {
+            if (answer.mayRefuseBody() || answer.isKeyUsed()) {
+                answer = answer(plainer);
+            }
+        }
         if (answer.isCommitted()) {
             acksWithError().forEach(ack -> ConsumerContext.LOG.log(Level.WARNING, "The failure of message "
                 + TextNode.valueOf(ack.transactionId()) + " has counted, but its error text was refused: "

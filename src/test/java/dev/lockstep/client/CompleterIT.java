@@ -283,6 +283,20 @@ class CompleterIT {
         assertEquals(JOBS, calls.size());
     }
 
+    @ParameterizedTest
+    @CsvSource({"<html>, java.io.IOException: no answer", "no answer, The error text was refused with HTTP 403"})
+    void aFailureKeepsItsTextIfOnlyItsCauseIsRefused(String refused, String stored) throws IOException {
+        acksPass.complete(null);
+        consume((message, delivery) -> {
+            throw new IOException("no answer", new IOException("<html>"));
+        });
+        gateway.refuse(body -> body.contains(refused));
+
+        queue.push(0);
+
+        await().until(this::failures, all -> all.size() == 1 && all.get(0).startsWith("1 " + stored));
+    }
+
     /** A server answers 404 while Lockstep is redeployed. */
     @ParameterizedTest
     @CsvSource({"401, 0", "429, 0", "503, 0", "404, 120", "500, 120"})
