@@ -98,6 +98,7 @@ paths:
         - {$ref: '#/components/parameters/query.subscriptionMode'}
         - {$ref: '#/components/parameters/query.subscriptionFrom'}
         - {name: perPartition, in: query, description: 'The most messages of an ordered partition, and one if it was delivered before', schema: {type: integer, minimum: 1}}
+        - {name: maxUnordered, in: query, description: 'The most unordered jobs of a work queue, if that is less than batch', schema: {type: integer, minimum: 1}}
         - {name: autopilot, in: query, description: Whether the server chooses batch and partitions if they are left out, schema: {type: boolean}}
         - {$ref: '#/components/parameters/query.where'}
         - {$ref: '#/components/parameters/query.conflation'}
@@ -3725,6 +3726,7 @@ components:
         batch: {type: integer, default: 200, minimum: 1}
         partitions: {type: integer, default: 1, minimum: 1, maximum: 64}
         perPartition: {type: integer, minimum: 1}
+        maxUnordered: {type: integer, minimum: 1}
         leaseSeconds: {type: integer}
         autoAck: {type: boolean, default: false}
         subscriptionMode: {type: string}
