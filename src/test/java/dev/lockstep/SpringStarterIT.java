@@ -8,6 +8,7 @@ import org.junit.platform.suite.api.Suite;
 @SelectClasses(names = {
     "dev.lockstep.spring.SpringAbortedIT",
     "dev.lockstep.spring.SpringAdviceIT",
+    "dev.lockstep.spring.SpringAfterCompletionIT",
     "dev.lockstep.spring.SpringAheadOfTimeIT",
     "dev.lockstep.spring.SpringCacheIT",
     "dev.lockstep.spring.SpringChangedPayloadsIT",

@@ -18,7 +18,7 @@ import java.util.concurrent.Callable;
 import javax.sql.DataSource;
 
 /** The Java client, with a {@code DataSource} or with a handler that returns steps. */
-final class ClientDriver implements Driver, AutoCloseable {
+final class ClientDriver implements RemoteDriver, AutoCloseable {
     private final LockstepClient client = new LockstepClient(server());
     private final AdjustablePool pool = new AdjustablePool();
 
@@ -39,7 +39,12 @@ final class ClientDriver implements Driver, AutoCloseable {
 
     @Override
     public AutoCloseable start(Variant variant, Settings settings) {
-        LockstepClient chosen = variant.has(Trait.TIMEOUT) ? client.handlerTimeout(TIMEOUT) : client;
+        return start(variant, settings, client);
+    }
+
+    @Override
+    public AutoCloseable start(Variant variant, Settings settings, LockstepClient through) {
+        LockstepClient chosen = variant.has(Trait.TIMEOUT) ? through.handlerTimeout(TIMEOUT) : through;
         if (variant.has(Trait.LISTS)) {
             return chosen.consumeLists(settings.subscription(variant), pool, (messages, transaction) ->
                 Job.runAll(messages.stream().map(one -> one.as(String.class)).toList(), new Call(pool, client.queues(), transaction)));

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The contract for the consumers outside the server: the Java client and Spring listeners. */
 @ArquillianTest
 @RunAsClient
-class RemoteConsumersIT implements FullContract {
+class RemoteConsumersIT implements FullContract, GatewayCases {
     private static ClientDriver client;
     private static SpringDriver spring;
 

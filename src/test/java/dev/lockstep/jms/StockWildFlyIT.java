@@ -15,6 +15,9 @@ import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.StockWildFly;
 import dev.lockstep.worker.Neighbour;
+import dev.lockstep.worker.setup.HeldStart;
+import dev.lockstep.worker.setup.Starts;
+import dev.lockstep.worker.setup.StartsBean;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -108,6 +111,14 @@ class StockWildFlyIT implements LeavingArtemis {
         try (Ledger ledger = new Ledger(wildFly.onLockstep())) {
             ledger.logsAnOutageOnce();
         }
+    }
+
+    @Test
+    void beansTakeJobsOnlyAfterASuccessfulStart() {
+        ServerProcess server = wildFly.onLockstep().server();
+        new HeldStart(new Broker(server.http()), server.database()).assertOnlyASuccessfulStartTakesJobs(
+            () -> wildFly.deploy(HeldStart.war("migrating.war", StartsBean.class, Starts.InListener.class)));
+        wildFly.undeploy("migrating.war");
     }
 
     @Test

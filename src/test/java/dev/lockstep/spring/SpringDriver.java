@@ -8,7 +8,7 @@ import dev.lockstep.client.StepHandler.Delivery;
 import dev.lockstep.client.Subscription;
 import dev.lockstep.client.TransactionalHandler.Transaction;
 import dev.lockstep.consumer.AdjustablePool;
-import dev.lockstep.consumer.Driver;
+import dev.lockstep.consumer.RemoteDriver;
 import dev.lockstep.consumer.Trait;
 import dev.lockstep.consumer.Variant;
 import dev.lockstep.consumer.job.Job;
@@ -53,7 +53,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * Spring listeners for the consumer suite. All variants share one application context. Its listeners do not start by themselves: each run
  * starts a copy of one on its own queue.
  */
-public final class SpringDriver implements Driver, AutoCloseable {
+public final class SpringDriver implements RemoteDriver, AutoCloseable {
     private final ConfigurableApplicationContext context = new Application().withJpa().with("lockstep.listener.auto-startup", false)
         .start(Managers.class, Jobs.class);
 
@@ -77,11 +77,16 @@ public final class SpringDriver implements Driver, AutoCloseable {
 
     @Override
     public AutoCloseable start(Variant variant, Settings settings) {
+        return start(variant, settings, context.getBean(LockstepClient.class));
+    }
+
+    @Override
+    public AutoCloseable start(Variant variant, Settings settings, LockstepClient through) {
         Listener declared = listener(!variant.has(Trait.TRANSACTIONAL) ? "regular"
             : (variant.has(Trait.JPA) ? "jpa" : "jdbc") + (variant.has(Trait.LISTS) ? "Lists" : ""));
         Subscription subscription = settings.subscription(variant).observer(declared.subscription().observer());
         return new Listener(declared.name(), subscription, declared.transactions(), declared.handler(), declared.interceptors(),
-            variant.has(Trait.TIMEOUT) ? Optional.of(TIMEOUT) : Optional.empty()).start(context.getBean(LockstepClient.class));
+            variant.has(Trait.TIMEOUT) ? Optional.of(TIMEOUT) : Optional.empty()).start(through);
     }
 
     private Listener listener(String method) {
