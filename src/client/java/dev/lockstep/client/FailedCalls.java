@@ -1,5 +1,6 @@
 package dev.lockstep.client;
 
+import dev.lockstep.client.internal.Gateways;
 import dev.lockstep.step.StepFailedException;
 import dev.lockstep.step.StepRefusedException;
 import java.util.Set;
@@ -71,11 +72,6 @@ final class FailedCalls {
         return Set.of("reserved", "unavailable", "overloaded").contains(code);
     }
 
-    /** A gateway may refuse a step for its size or for an error text in it, and still pass other steps. */
-    static boolean isRefusalOfGateway(String code) {
-        return Set.of("http_400", "http_403", "http_406", "http_413", "http_415", "http_418", "http_422", "http_451").contains(code);
-    }
-
     /**
      * Lockstep sends no error code when it rejects a role without a pattern. A gateway's 403 does not count, because the gateway may have
      * rejected the content.
@@ -92,10 +88,10 @@ final class FailedCalls {
             return Set.of("kv_disabled", "timers_disabled", "queue_full", "http_401", "body_too_slow").contains(refused.code());
         }
         if (failure instanceof StepFailedException failed) {
-            return !isRefusalOfGateway(failed.code()) && !Set.of("internal", "http_500", FORBIDDEN).contains(failed.code());
+            return !Gateways.refuseBodiesWith(failed.code()) && !Set.of("internal", "http_500", FORBIDDEN).contains(failed.code());
         }
         if (failure instanceof CallFailedException call) {
-            return !isRefusalOfGateway("http_" + call.status()) && !Set.of(404, 405, 500).contains(call.status());
+            return !Gateways.refuseBodiesWith("http_" + call.status()) && !Set.of(404, 405, 500).contains(call.status());
         }
         return failure instanceof NoTokenException missing && !missing.isOfThread;
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.client;
 
+import dev.lockstep.client.internal.Gateways;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.AckError;
 import dev.lockstep.step.Step;
@@ -149,7 +150,7 @@ final class Settlement implements Completion.Owner {
             return FailedCalls.willPass(e) ? Result.UNSETTLED : refused(completion.step, e);
         } catch (StepFailedException e) {
             // a gateway that refuses a bare ack objects to the consumer, such as its token, and not to the job
-            if (FailedCalls.willPass(e) || completion.isOnlyAck() && FailedCalls.isRefusalOfGateway(e.code())) {
+            if (FailedCalls.willPass(e) || completion.isOnlyAck() && Gateways.refuseBodiesWith(e.code())) {
                 throw e;
             }
             // if the step was committed after all, its lease has ended and this ack changes nothing

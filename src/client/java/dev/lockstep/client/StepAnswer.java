@@ -1,6 +1,7 @@
 package dev.lockstep.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.client.internal.Gateways;
 import java.net.http.HttpResponse;
 import java.util.Map;
 import java.util.Set;
@@ -53,7 +54,7 @@ record StepAnswer(int status, String text, JsonNode body) {
 
     /** Whether the status says that the size or content of the call is to blame. */
     boolean refusesBody() {
-        return status == 413 || !isOfLockstep() && FailedCalls.isRefusalOfGateway(code());
+        return status == 413 || !isOfLockstep() && Gateways.refuseBodiesWith(code());
     }
 
     /** Some gateways refuse a body with a status that has other causes too, such as 404, 500, or 200 with an error page. */

@@ -1,11 +1,13 @@
 package dev.lockstep.jms;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.lockstep.client.FailedMessage;
 import dev.lockstep.client.Gateway;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
+import jakarta.jms.JMSRuntimeException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +16,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The failures of a remote consumer count, even if a gateway refuses their report. */
 @ArquillianTest
@@ -45,6 +49,24 @@ class RefusedReportsIT extends MessagingCase {
         await().atMost(SOON).until(() -> calls.size() >= 4 && leased() == 0);
         assertEquals(List.of("0:1", "1:1", "1:2", "2:1"), calls.stream().sorted().toList());
         assertEquals(List.of("The error text was refused with HTTP 403. See the log of the consumer"), errors());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"403, 1", "413, 1", "401, 0", "503, 0"})
+    void aCommitCountsAsAFailureIfTheContentOfItsMessageIsRefused(int status, int deadLetters) throws IOException, JMSException {
+        Gateway gateway = kept(new Gateway());
+        gateway.refuse(status, body -> body.contains("<html>"));
+        fill(1);
+        client.configure(name, Map.of("retryLimit", 0));
+        JMSContext session = behind(gateway, JMSContext.SESSION_TRANSACTED);
+        assertEquals("0", text(session.createConsumer(queue).receive(SOON.toMillis())));
+        session.createProducer().send(queue, "<html>");
+
+        assertThrows(JMSRuntimeException.class, session::commit);
+
+        session.close();
+        await().atMost(SOON).until(() -> leased() == 0);
+        assertEquals(deadLetters, errors().size());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.lockstep.jms.session;
 
+import dev.lockstep.client.internal.Gateways;
 import dev.lockstep.jms.broker.BackgroundTask;
 import dev.lockstep.jms.broker.PendingSend;
 import dev.lockstep.jms.broker.Provider;
@@ -161,7 +162,9 @@ final class SessionWork {
         } catch (JMSException e) {
             boolean isInvalid = e.getCause() instanceof StepRefusedException refused
                 && refused.reason() == StepRefusedException.Reason.INVALID && Failures.missingRight(e).isEmpty();
-            giveBack(receipts, isInvalid ? e.getMessage() : null);
+            boolean hasRefusedSends = step.operations().size() > receipts.size()
+                && e.getCause() instanceof StepFailedException failed && Gateways.refuseBodiesWith(failed.code());
+            giveBack(receipts, isInvalid || hasRefusedSends ? e.getMessage() : null);
             throw isTransacted() && !"outcome_unknown".equals(e.getErrorCode())
                 ? Failures.because(new TransactionRolledBackException(e.getMessage(), e.getErrorCode()), e) : e;
         }
