@@ -24,6 +24,7 @@ public class ApplicationCheck implements PeriodicJob {
     private static final System.Logger LOG = System.getLogger(ApplicationCheck.class.getName());
 
     private final boolean isWildFly = WildFlyModules.isWildFly();
+    private final OutdatedServer outdatedServer = new OutdatedServer();
     private final Set<ClassLoader> seen = Collections.newSetFromMap(new WeakHashMap<>());
     private final Set<ClassLoader> inspected = Collections.newSetFromMap(new WeakHashMap<>());
 
@@ -51,10 +52,11 @@ public class ApplicationCheck implements PeriodicJob {
                 List<ClassLoader> loaders = parts.stream().map(Part::loader).toList();
                 // in the second run that sees it: the beans of an EJB module learn of their start after the deployment is complete
                 if (!loaders.contains(ApplicationCheck.class.getClassLoader()) && !seen.addAll(loaders) && inspected.addAll(loaders)) {
-                    parts.forEach(part -> OutdatedServer.warnOf(part.name()));
+                    parts.forEach(part -> outdatedServer.add(part.name()));
                     inspect(parts, run);
                 }
             }
+            outdatedServer.check();
         } catch (InvocationTargetException | IOException e) {
             LOG.log(Level.DEBUG, "an application was undeployed while it was read", e);
         } catch (ReflectiveOperationException e) {

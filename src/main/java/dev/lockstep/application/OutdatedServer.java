@@ -1,6 +1,8 @@
 package dev.lockstep.application;
 
 import java.lang.management.ManagementFactory;
+import java.util.Set;
+import java.util.TreeSet;
 import javax.management.JMException;
 import javax.management.JMRuntimeException;
 import javax.management.MBeanServer;
@@ -12,25 +14,36 @@ import org.jspecify.annotations.NullMarked;
 final class OutdatedServer {
     private static final System.Logger LOG = System.getLogger(OutdatedServer.class.getName());
 
-    private OutdatedServer() {}
+    private final Set<String> unchecked = new TreeSet<>();
 
-    /** Warns if this part of an application is a WAR on such a server. */
-    static void warnOf(String part) {
-        if (part.endsWith(".war") && isThisOne()) {
-            LOG.log(System.Logger.Level.WARNING, part + " is not protected: this server does not decode its URLs, so a request can pass"
-                + " its security constraints, and its bodies have no limit. Replace the whole archive or image, not only lockstep.war. On"
-                + " your own WildFly, run bin/install-into-wildfly again (docs/upgrading.md)");
+    /** Notes a part of an application that has been deployed. */
+    void add(String part) {
+        if (part.endsWith(".war")) {
+            unchecked.add(part);
         }
     }
 
-    private static boolean isThisOne() {
+    /** Warns of the noted WARs on such a server. They wait while it boots, because it shows its configuration only afterwards. */
+    void check() {
         MBeanServer server = ManagementFactory.getPlatformMBeanServer();
         try {
-            return !server.isRegistered(new ObjectName("jboss.as:subsystem=lockstep-host"))
-                && "lockstep".equals(server.getAttribute(new ObjectName("jboss.as:subsystem=undertow"), "defaultServer"));
+            if (unchecked.isEmpty()
+                || "starting".equals(server.getAttribute(new ObjectName("jboss.as:management-root=server"), "serverState"))) {
+                return;
+            }
+            if (!server.isRegistered(new ObjectName("jboss.as:subsystem=lockstep-host"))
+                && "lockstep".equals(server.getAttribute(new ObjectName("jboss.as:subsystem=undertow"), "defaultServer"))) {
+                unchecked.forEach(OutdatedServer::warn);
+            }
         } catch (JMException | JMRuntimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "this server does not show its configuration by JMX", e);
-            return false;
         }
+        unchecked.clear();
+    }
+
+    private static void warn(String war) {
+        LOG.log(System.Logger.Level.WARNING, war + " is not protected: this server does not decode its URLs, so a request can pass its"
+            + " security constraints, and its bodies have no limit. Replace the whole archive or image, not only lockstep.war. On your"
+            + " own WildFly, run bin/install-into-wildfly again (docs/upgrading.md)");
     }
 }

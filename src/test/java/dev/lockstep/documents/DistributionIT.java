@@ -49,7 +49,7 @@ class DistributionIT {
     private static final String PUSH = "{\"items\": [{\"queue\": \"stopping\", \"payload\": 1}]}";
     private static final String SESSIONS = " from pg_stat_activity where datname = current_database() and usename <> 'postgres'";
     /** What the server would log about Lockstep's own deployment and failures. */
-    private static final String OWN_NOISE = ".*(WFLYEJB0034|SqlExceptionHelper]|WARN +\\[org.jboss.jca|WFLYELY|WFLYSRV0018).*";
+    private static final String OWN_NOISE = ".*(WFLYEJB0034|SqlExceptionHelper]|WARN +\\[org.jboss.jca|WFLYELY|WFLYSRV0018|WFLYCTL0013).*";
 
     private final Path home = Distribution.unpacked();
     private final int port = FreePorts.next();
