@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.lockstep.host.Comparison;
+import dev.lockstep.host.StockComparison;
 import dev.lockstep.host.Visitor;
 import dev.lockstep.host.WebApplications;
 import dev.lockstep.platform.health.StopNotice;
@@ -81,7 +81,7 @@ class DistributionIT {
         await().failFast(() -> !launcher.isAlive()).until(() -> Files.exists(home.resolve("standalone/deployments/lockstep.war.deployed")));
         await().until(() -> http.get("/health").status() == 200);
         Visitor visitor = Visitor.of(port);
-        Comparison comparison = new Comparison(Comparison.Server.ARCHIVE, visitor, home.resolve("served.log"));
+        StockComparison comparison = new StockComparison(StockComparison.Server.ARCHIVE, visitor, home.resolve("served.log"));
         assertTrue(Files.readString(home.resolve("served.log")).contains("Lockstep is starting"));
         assertFalse(Files.readString(home.resolve("served.log")).matches("(?s).*Lockstep listens on(?! http).*"), "scripts wait for it");
         assertTrue(Files.readString(home.resolve("README.md")).contains("bin/lockstep"));
@@ -150,7 +150,7 @@ class DistributionIT {
         await().failFast(() -> !launcher.isAlive()).until(() -> Http.to(managementPort).get("/health/ready").status() == 200);
         Path log = work.resolve("lockstep-server/log/server.log");
         Visitor visitor = Visitor.withTls(port, keys, "of the keys");
-        Comparison comparison = new Comparison(Comparison.Server.ARCHIVE, visitor, log);
+        StockComparison comparison = new StockComparison(StockComparison.Server.ARCHIVE, visitor, log);
 
         PageCommands.run("curl --cacert '%s' https://localhost:%d/queues/api/v1/push -d '%s'".formatted(certificate, port, PUSH), work);
         assertEquals(1, database.number("select count(*) from lockstep.message"));

@@ -24,7 +24,7 @@ import org.jspecify.annotations.NullMarked;
 public final class WebApplications {
     private WebApplications() {}
 
-    /** Those that {@link Comparison} calls. */
+    /** Those that {@link StockComparison} calls. */
     public static List<WebArchive> compared() {
         return List.of(shop(), guarded(), tokens(), office(), books());
     }

@@ -38,6 +38,6 @@ class WebApplicationsOnPayara {
     @Test
     void runsThemAsAStockWildFlyDoes() throws IOException {
         Visitor visitor = Visitor.of(Integer.getInteger("test.http.port"));
-        new Comparison(Comparison.Server.PAYARA, visitor, Path.of(System.getProperty("test.server.log"))).assertLikeStock();
+        new StockComparison(StockComparison.Server.PAYARA, visitor, Path.of(System.getProperty("test.server.log"))).assertLikeStock();
     }
 }

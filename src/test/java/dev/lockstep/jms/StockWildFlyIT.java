@@ -8,7 +8,7 @@ import dev.lockstep.consumer.ConsumerContract;
 import dev.lockstep.consumer.ContainerCases;
 import dev.lockstep.consumer.Stuck;
 import dev.lockstep.consumer.Variants;
-import dev.lockstep.host.Comparison;
+import dev.lockstep.host.StockComparison;
 import dev.lockstep.host.Visitor;
 import dev.lockstep.host.WebApplications;
 import dev.lockstep.testing.Broker;
@@ -100,7 +100,7 @@ class StockWildFlyIT implements LeavingArtemis {
     void runsWebApplicationsOnItsOwnListener() throws IOException {
         WebApplications.compared().forEach(wildFly.onLockstep()::deploy);
         try {
-            new Comparison(Comparison.Server.STOCK, Visitor.of(wildFly.applicationsPort()), wildFly.server().log()).assertLikeStock();
+            new StockComparison(StockComparison.Server.STOCK, Visitor.of(wildFly.applicationsPort()), wildFly.server().log()).assertLikeStock();
         } finally {
             WebApplications.compared().forEach(application -> wildFly.undeploy(application.getName()));
         }

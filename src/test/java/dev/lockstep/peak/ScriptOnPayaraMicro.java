@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.lockstep.host.Comparison;
+import dev.lockstep.host.StockComparison;
 import dev.lockstep.host.Visitor;
 import dev.lockstep.host.WebApplications;
 import dev.lockstep.testing.Broker;
@@ -74,7 +74,7 @@ class ScriptOnPayaraMicro implements BurstCases, SecondConnectionCases {
 
     @Test
     void runsWebApplicationsAsAStockWildFlyDoes() throws IOException {
-        new Comparison(Comparison.Server.PAYARA, Visitor.of(PORT), log).assertLikeStock();
+        new StockComparison(StockComparison.Server.PAYARA, Visitor.of(PORT), log).assertLikeStock();
     }
 
     @Test

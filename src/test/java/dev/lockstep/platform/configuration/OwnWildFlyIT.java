@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.lockstep.host.Comparison;
+import dev.lockstep.host.StockComparison;
 import dev.lockstep.host.Visitor;
 import dev.lockstep.host.WebApplications;
 import dev.lockstep.jms.DeadLetterBean;
@@ -119,7 +119,7 @@ class OwnWildFlyIT {
 
         server.installer().assertEnded(0);
         server.administer(WebApplications.compared().stream().map(application -> "deploy " + file(application)).toArray(String[]::new));
-        Comparison comparison = new Comparison(Comparison.Server.ARCHIVE, Visitor.of(server.httpPort()), server.log());
+        StockComparison comparison = new StockComparison(StockComparison.Server.ARCHIVE, Visitor.of(server.httpPort()), server.log());
         assertAll(() -> comparison.assertLimitsBodies(64 << 20), comparison::assertLikeStock);
     }
 

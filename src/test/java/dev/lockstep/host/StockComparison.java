@@ -26,7 +26,7 @@ import org.junit.jupiter.api.function.Executable;
  * WildFly. The run on that server shows that the expectations are its own.
  */
 @NullMarked
-public final class Comparison {
+public final class StockComparison {
     private static final Path REQUESTS = Path.of("src/test/resources/web-applications/requests.txt");
     private static final Pattern BYTE = Pattern.compile("\\\\x(\\p{XDigit}{2})");
     private static final String BINARY = "application/octet-stream";
@@ -42,7 +42,7 @@ public final class Comparison {
     private final CompletableFuture<String> messages;
 
     /** Opens the streams that pause, so that a test can do other work meanwhile. */
-    public Comparison(Server server, Visitor visitor, Path log) {
+    public StockComparison(Server server, Visitor visitor, Path log) {
         this.server = server;
         this.visitor = visitor;
         this.log = log;
