@@ -112,7 +112,8 @@ class OwnWildFlyIT {
     /** With the configuration of 1.6.0, Lockstep warns until the installer has run again. */
     private void assertUpdatesAnOlderDedicatedServer() throws IOException {
         assertFalse(Files.readString(server.log()).contains("is not protected"));
-        server.administer("/subsystem=lockstep-host:remove", "/extension=dev.lockstep.host:remove",
+        // the broken beans of lost.war would fail the installer
+        server.administer("undeploy lost.war", "/subsystem=lockstep-host:remove", "/extension=dev.lockstep.host:remove",
             "/subsystem=undertow/server=lockstep/host=lockstep/filter-ref=lockstep-contexts:remove",
             "/subsystem=logging/logger=org.jboss.as.ejb3.invocation:write-attribute(name=level,value=OFF)", "reload");
         await().untilAsserted(() -> assertLogged("later.war is not protected"));
