@@ -32,8 +32,8 @@ public final class StockComparison {
     private static final String BINARY = "application/octet-stream";
     private static final String BYTES = "/shop/api/bytes";
 
-    /** The kinds of server that requests.txt tells apart. */
-    public enum Server { STOCK, ARCHIVE, PAYARA }
+    /** The kinds of server that requests.txt tells apart. OLDEST is the oldest supported WildFly, set up like the archive. */
+    public enum Server { STOCK, ARCHIVE, OLDEST, PAYARA }
 
     private final Server server;
     private final Visitor visitor;
@@ -92,7 +92,7 @@ public final class StockComparison {
             if (line.contains(" => ")) {
                 target = line.split(" => ")[0];
                 answers.put(target, line.split(" => ")[1]);
-            } else if (line.startsWith("  " + server)) {
+            } else if (line.startsWith("  " + server) || (server == Server.OLDEST && line.startsWith("  " + Server.ARCHIVE))) {
                 answers.put(target, line.strip().split(" ", 2)[1]);
             }
         }

@@ -120,7 +120,7 @@ class OwnWildFlyIT {
 
         server.installer().assertEnded(0);
         server.administer(WebApplications.compared().stream().map(application -> "deploy " + file(application)).toArray(String[]::new));
-        StockComparison comparison = new StockComparison(StockComparison.Server.ARCHIVE, Visitor.of(server.httpPort()), server.log());
+        StockComparison comparison = new StockComparison(StockComparison.Server.OLDEST, Visitor.of(server.httpPort()), server.log());
         assertAll(() -> comparison.assertLimitsBodies(64 << 20), comparison::assertLikeStock);
     }
 
