@@ -100,7 +100,8 @@ class StockWildFlyIT implements LeavingArtemis {
     void runsWebApplicationsOnItsOwnListener() throws IOException {
         WebApplications.compared().forEach(wildFly.onLockstep()::deploy);
         try {
-            new StockComparison(StockComparison.Server.STOCK, Visitor.of(wildFly.applicationsPort()), wildFly.server().log()).assertLikeStock();
+            new StockComparison(StockComparison.Server.STOCK, Visitor.of(wildFly.applicationsPort()), wildFly.server().log())
+                .assertLikeStock();
         } finally {
             WebApplications.compared().forEach(application -> wildFly.undeploy(application.getName()));
         }
