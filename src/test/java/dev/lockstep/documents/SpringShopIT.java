@@ -31,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * shop has only {@code consume} and {@code write-only} on its queues: in the database, and in its token, which counts from the restart on.
  * The restarted shop calls through HAProxy, which makes it the default tenant.
  */
+@Tag("release")
 class SpringShopIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String LEAST_RIGHTS = """

@@ -58,6 +58,7 @@ class ReleasedProgramsIT {
 
     @ParameterizedTest
     @EnumSource(Interruption.class)
+    @Tag("release")
     void interruptedListenersWorkOnTodaysLibraries(Interruption cause) throws Exception {
         ReleasedListeners.onTodaysLibraries().assertAllJobsAreDoneOnce(cause);
     }

@@ -81,6 +81,7 @@ class ReleasedDataIT {
     }
 
     @Test
+    @Tag("release")
     void opensMuchDataOfFormat4WhileOthersWrite() throws JMSException {
         ReleasedData.load(4, database);
         LargeUpgrade.start(server.with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY));
@@ -127,6 +128,7 @@ class ReleasedDataIT {
     }
 
     @Test
+    @Tag("release")
     void opensFormat9() throws JMSException {
         ReleasedData.load(9, database);
         server.with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY).start();
