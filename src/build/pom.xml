@@ -102,7 +102,7 @@
               <elseValue>false</elseValue>
               <fileSet>
                 <directory>${top.directory}</directory>
-                <includes><include>pom.xml</include><include>src/build/pom.xml</include><include>server-config/**</include></includes>
+                <includes><include>pom.xml</include><include>src/build/pom.xml</include><include>src/build/archive.cli</include><include>server-config/**</include></includes>
                 <outputDirectory>${server.directory}</outputDirectory>
                 <mapper><type>merge</type><to>.lockstep-ready</to></mapper>
               </fileSet>
@@ -228,6 +228,7 @@
               <scripts>
                 <script>${top.directory}/server-config/lockstep.cli</script>
                 <script>${top.directory}/server-config/dedicated-server.cli</script>
+                <script>${project.basedir}/archive.cli</script>
               </scripts>
               <java-opts><java-opt>-XX:TieredStopAtLevel=1</java-opt><java-opt>-XX:+UseSerialGC</java-opt></java-opts>
             </packaging-script>

@@ -6,6 +6,7 @@ import jakarta.security.enterprise.authentication.mechanism.http.HttpAuthenticat
 import jakarta.security.enterprise.authentication.mechanism.http.HttpMessageContext;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /** The only guard of its application. */
@@ -14,6 +15,9 @@ import org.jspecify.annotations.NullMarked;
 public class KeyMechanism implements HttpAuthenticationMechanism {
     @Override
     public AuthenticationStatus validateRequest(HttpServletRequest request, HttpServletResponse response, HttpMessageContext context) {
+        if ("of ada".equals(request.getParameter("key"))) {
+            return context.notifyContainerAboutLogin("ada", Set.of("clerk"));
+        }
         return "open sesame".equals(request.getParameter("key")) ? context.doNothing() : context.responseUnauthorized();
     }
 }
