@@ -57,12 +57,6 @@ public final class BeanDriver extends DeployedDriver implements AutoCloseable {
             quick.with(Trait.ORDERED));
     }
 
-    /** Prefetching also runs with JDBC, and JPA without prefetching. */
-    @Override
-    public boolean isRepetition(Variant variant) {
-        return variant.has(Trait.JPA) && variant.has(Trait.PREFETCH);
-    }
-
     @Override
     public AutoCloseable start(Variant variant, Settings settings) {
         manage("start-delivery", variant);
