@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** While the server is reachable, a job that always fails ends after a bounded number of calls, and its neighbours commit. */
@@ -27,22 +26,11 @@ public interface EndingCases extends Cases {
         end $do$""".formatted(SHORT_LEASE_SECONDS);
 
     @Test
-    default void aListWhoseCommitFailsAfterItsLeaseComesToAnEnd() {
-        assertLateFailureEnds(variants().with(Trait.LISTS), 2);
-    }
-
-    @Test
     default void aJobWhoseCommitFailsAfterItsLeaseComesToAnEnd() {
         assertLateFailureEnds(variants().with(Trait.UNUSED_LIST_OPTION), 1);
     }
 
-    @Test
-    @Tag("release")
-    default void aJobWhoseCommitFailsLateInItsListAndAloneComesToAnEnd() {
-        assertLateFailureEnds(variants().with(Trait.LISTS), 1);
-    }
-
-    private static void assertLateFailureEnds(Variants variants, int jobsOfSlowCommit) {
+    static void assertLateFailureEnds(Variants variants, int jobsOfSlowCommit) {
         variants.together(run -> run.retryLimit(0).leaseSeconds(SHORT_LEASE_SECONDS).startWithLists(), run -> {
             run.database.execute(LATE_REFUSAL);
             run.push("ok", "sql:insert into public.consumer_refusal values ('" + run.id + "', " + jobsOfSlowCommit + ")", "ok");

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A method that takes a list gets one transaction for it. */
@@ -72,5 +73,16 @@ public interface ListCases extends Cases {
             run.startWithLists().push("pushInFlush", "ok", "pushInFlush", "ok").assertCommitted(firstAttempts(4));
             assertEquals(2, run.client.queues().popMany(run.id, "", 60, 10).size());
         });
+    }
+
+    @Test
+    default void aListWhoseCommitFailsAfterItsLeaseComesToAnEnd() {
+        EndingCases.assertLateFailureEnds(lists(), 2);
+    }
+
+    @Test
+    @Tag("release")
+    default void aJobWhoseCommitFailsLateInItsListAndAloneComesToAnEnd() {
+        EndingCases.assertLateFailureEnds(lists(), 1);
     }
 }
