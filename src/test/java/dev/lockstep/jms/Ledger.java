@@ -148,7 +148,7 @@ final class Ledger implements AutoCloseable {
         await().until(() -> server.http().get("/health").status() == 200);
         open();
         awaitBooked(8);
-        List<String> lines = logged().stream().skip(before).filter(line -> !line.startsWith("\tat ")).toList();
+        List<String> lines = logged().stream().skip(before).filter(line -> !line.matches("\t+at .*")).toList();
         assertTrue(lines.size() < 150, () -> String.join("\n", lines));
         await().until(() -> logged().stream().anyMatch(line -> line.contains("entries about lost connections were left out")));
         assertTrue(metric("lockstep_outage_log_entries_total", "") > 100);
