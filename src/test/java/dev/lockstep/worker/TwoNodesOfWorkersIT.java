@@ -16,12 +16,14 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Two servers on one database handle messages while handlers throw and retry, connections are killed and a server is killed. Each message
  * is completed once, in the order of its partition. Set {@code -Dworker.messages=10000} for more messages.
  */
+@Tag("release")
 class TwoNodesOfWorkersIT {
     private static final int MESSAGES = Integer.getInteger("worker.messages", 1000);
     private static final int PARTITIONS = 40;
