@@ -343,6 +343,7 @@
       <properties>
         <test.forks>1</test.forks>
         <test.tier>full</test.tier>
+        <test.excluded/>
         <test.deadlines.phase>none</test.deadlines.phase>
         <!-- the classes are the ones that the build without this profile tests -->
         <test.unit.phase>none</test.unit.phase>

@@ -10,6 +10,7 @@ import dev.lockstep.testing.SqlSession;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A large bundle ends once, and not early, although the node and PostgreSQL are killed. */
@@ -20,6 +21,7 @@ class BundleCrashIT {
     private final Broker broker = new Broker(server.http());
 
     @Test
+    @Tag("release")
     void itEndsOnceAfterItsLastJob() {
         // without a window, so that a second message would show
         List.of("crash-rows", "crash-reports").forEach(queue -> broker.http().post("/api/v1/configure",

@@ -21,6 +21,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,6 +104,7 @@ class ConsoleIT implements AfterAnOutage, QueueJobs, QueueStates, TrueToTheData,
     @ParameterizedTest
     @ValueSource(strings = {"#/", "#/queues", "#/queues/Q", "#/queues/Q?tab=messages", "#/queues/Q?tab=options", "#/partitions/P", "#/messages/P/order-1",
             "#/dead-letters", "#/timers", "#/timers?queue=Q", "#/schedules", "#/steps", "#/steps/S", "#/keys", "#/keys/console?key=Q", "#/traces", "#/traces/Q", "#/workers", "#/system", "#/audit", "#/storage"})
+    @Tag("release")
     void isReadableForEverybody(String page) {
         String name = page.equals("#/") ? "overview" : page.replaceAll("[^A-Za-z]+", "-").replaceAll("^-|-$", "");
         String address = page.replace("Q", queue).replace("P", partition).replace("S", step);

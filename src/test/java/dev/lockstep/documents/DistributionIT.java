@@ -122,6 +122,7 @@ class DistributionIT {
     }
 
     @Test
+    @Tag("release")
     void servesTlsWithSecretsFromFilesAndWritesOnlyToItsWorkFolder(@TempDir Path work) throws Exception {
         Path keytool = Path.of(System.getProperty("java.home"), "bin", "keytool");
         Path keys = work.resolve("keys.p12");

@@ -22,6 +22,7 @@ import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -107,6 +108,7 @@ class LargestNumbersIT {
 
     /** Sends the example of each operation with each of its numbers at the largest value. */
     @Test
+    @Tag("release")
     void everyNumberOfTheApiMayBeAsLargeAsItsSchemaAllows() {
         ApiDocument document = ApiDocument.of(http);
         Scenario unchanged = new Scenario(http);

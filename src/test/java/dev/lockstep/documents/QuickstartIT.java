@@ -40,6 +40,7 @@ class QuickstartIT {
     }
 
     @Test
+    @Tag("release")
     void passesItsTestBesideLockstep() throws IOException, InterruptedException {
         Path server = Path.of(System.getProperty("test.server.log"));
         int logged = read(server).length();

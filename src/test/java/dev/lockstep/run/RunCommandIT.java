@@ -54,6 +54,7 @@ class RunCommandIT {
     /** It leaves the archive of classes that the other test would have to write. */
     @Test
     @Order(1)
+    @Tag("release")
     void keepsItsDataThroughAKillAndEndsEverythingWhenInterrupted() throws IOException {
         Folders.delete(folder);
         start(Map.of());

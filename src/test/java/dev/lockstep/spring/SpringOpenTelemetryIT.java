@@ -34,6 +34,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -137,6 +138,7 @@ class SpringOpenTelemetryIT extends OnSharedServer {
     }
 
     @SpringTest(BootVersion.THREE)
+    @Tag("release")
     void theJavaAgentNeedsNoSetup() throws Exception {
         String agent = Stream.of(BootVersion.resolve("THREE,TOOLS").split(File.pathSeparator))
             .filter(jar -> jar.contains("opentelemetry-javaagent")).findAny().orElseThrow();

@@ -40,6 +40,7 @@ class ReleasedDataIT {
     }
 
     @Test
+    @Tag("release")
     void opensFormat1() throws IOException {
         ReleasedData.load(1, database);
         server.with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY).with("LOCKSTEP_NOTIFICATIONS", "false").start();

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -233,6 +234,7 @@ class RowsReadIT implements WhatLiesAround, JobsAmongMany, BadDays {
     /** A node reads the lag, the counters and the sizes of all queues when it starts. A bad join would read a table for each queue. */
     @Test
     @Order(Integer.MAX_VALUE)
+    @Tag("release")
     void theStatisticsReadEachQueueAFewTimes() throws IOException {
         List.of("insert into lockstep.queue (tenant, name, namespace, task) "
                 + "select '00000000-0000-0000-0000-000000000001', 'counted' || i, '', '' from generate_series(1, 1000) i",
