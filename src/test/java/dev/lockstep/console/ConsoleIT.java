@@ -372,6 +372,7 @@ class ConsoleIT implements AfterAnOutage, QueueJobs, QueueStates, TrueToTheData,
         browser.awaitText("#results", "The next run is");
         String path = "/api/v1/schedules/" + schedule;
         assertEquals("0 9 * * MON-FRI", broker.http().get(path).json().get("cron").asText());
+        browser.awaitText("tr", schedule);
         browser.run("[...document.querySelectorAll('tr')].find(row => row.textContent.includes(arguments[0])).querySelector('summary').click()", schedule);
         browser.picture("next-runs");
 
