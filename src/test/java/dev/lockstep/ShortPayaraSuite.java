@@ -11,7 +11,6 @@ import org.junit.platform.suite.api.Suite;
     // first, because its deployment also serves the tests that run outside the server
     "class:dev.lockstep.step.JavaCallerIT",
     "class:dev.lockstep.http.HttpCasesIT",
-    "class:dev.lockstep.pop.SlowClaimsIT",
     "class:dev.lockstep.peak.PeakLoadIT",
     "class:dev.lockstep.host.WebApplicationsOnPayara",
     "method:dev.lockstep.step.CallerEntitiesIT#commitOrRollBackWithTheStep",
@@ -21,9 +20,7 @@ import org.junit.platform.suite.api.Suite;
     "method:dev.lockstep.consumer.HandlerConsumersIT#anAbortEndsOneJobAndItsNeighboursCommitOnce",
     "method:dev.lockstep.consumer.HandlerConsumersIT#aFailedListCountsAgainstNoMessage",
     "method:dev.lockstep.consumer.HandlerConsumersIT#aListThatFailsAtItsCommitCountsAgainstNoMessage",
-    "method:dev.lockstep.consumer.ConsumerTimeoutsIT#aTimeoutLeavesNothingBehind(dev.lockstep.consumer.Stuck)",
     "method:dev.lockstep.consumer.ConsumerTimeoutsIT#aTimeoutRaisesTheStopSignalAndTheResultDoesNotCount",
-    "method:dev.lockstep.consumer.ConsumerTimeoutsIT#saysWhyTimedOutCallsKeepTheirSlots",
     "method:dev.lockstep.jms.MessagingOnPayara#runsMessageDrivenBeans",
 })
 public class ShortPayaraSuite {

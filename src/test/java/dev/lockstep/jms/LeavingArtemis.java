@@ -24,6 +24,7 @@ import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.Driver;
 
@@ -53,6 +54,7 @@ interface LeavingArtemis {
     StockWildFly wildFly();
 
     @Test
+    @Tag("release")
     @Order(1)
     default void checksAndStopsBeforeAnyChange() throws Exception {
         server().database().execute("create table public.team_order (body text, provider text)");
@@ -80,6 +82,7 @@ interface LeavingArtemis {
     }
 
     @Test
+    @Tag("release")
     @Order(2)
     default void saysWhatAForcedSwitchHasBroken() throws IOException {
         List<String> before = server().configuration();
@@ -95,6 +98,7 @@ interface LeavingArtemis {
     }
 
     @Test
+    @Tag("release")
     @Order(3)
     default void keepsTheTeamsNamesAndBringsItsMessages() throws IOException {
         deliver("start");
@@ -106,6 +110,7 @@ interface LeavingArtemis {
     }
 
     @Test
+    @Tag("release")
     @Order(4)
     default void goesBack() throws IOException {
         deliver("stop");
@@ -124,6 +129,7 @@ interface LeavingArtemis {
     }
 
     @Test
+    @Tag("release")
     @Order(5)
     default void takesThePlaceOfASeparateBroker() {
         server().administer("/subsystem=messaging-activemq/jms-bridge=orders:remove",

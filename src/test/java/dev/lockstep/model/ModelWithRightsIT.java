@@ -11,11 +11,13 @@ import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The server agrees with the model for a token that has rights on one queue alone, whatever a {@link Neighbour} tries. */
 @ArquillianTest
 @RunAsClient
+@Tag("release")
 class ModelWithRightsIT {
     private static final String SETTINGS = "WEB-INF/classes/META-INF/microprofile-config.properties";
 

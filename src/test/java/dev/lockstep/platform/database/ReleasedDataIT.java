@@ -121,6 +121,7 @@ class ReleasedDataIT {
     }
 
     @Test
+    @Tag("release")
     void opensFormat8() throws JMSException {
         ReleasedData.load(8, database);
         server.with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY).start();

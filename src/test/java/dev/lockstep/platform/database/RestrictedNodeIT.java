@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
@@ -62,6 +63,7 @@ class RestrictedNodeIT {
     }
 
     @TestFactory
+    @Tag("release")
     @Order(2)
     List<DynamicContainer> httpCases() throws IOException {
         return HttpCases.against(node.http());
