@@ -62,6 +62,16 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "At this growth the storage budget is used up within a week."
+      # A retention of a week levels the data off before two weeks are over. The quantile lets weekends pass.
+      - alert: LockstepStorageGrowsWithoutBudget
+        expr: |-
+          quantile_over_time(0.4, (max by (cell) (lockstep_storage_daily_growth_bytes))[14d:1h]) > 1e7
+          and max by (cell) (lockstep_storage_used_bytes offset 14d)
+          and max by (cell) (lockstep_storage_budget_bytes) == 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "The data has grown on most days of two weeks, and no budget protects the disk. Set retention and a storage budget."
       - alert: LockstepOverloaded
         expr: sum by (instance) (rate(lockstep_requests_refused_total{reason="overloaded"}[5m])) > 0.1
         for: 10m

@@ -41,6 +41,7 @@ class OperatorFilesIT {
         assumeTrue(Programs.isInstalled("promtool"), "promtool is not installed");
 
         Programs.assertSucceeds("promtool", "test", "rules", "src/test/resources/alerts-test.yaml");
+        Programs.assertSucceeds("promtool", "test", "rules", "src/test/resources/growth-alert-test.yaml");
     }
 
     @Test
