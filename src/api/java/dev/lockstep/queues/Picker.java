@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.NullMarked;
@@ -27,10 +28,16 @@ public final class Picker {
 
     private final Function<Peek, List<Peek.Found>> peek;
     private final Predicate<Head> wanted;
+    private final LongSupplier clock;
     private final Deque<Scan> scans = new ArrayDeque<>();
 
     /** Creates a picker. The predicate must always return the same result for the same message. */
     public Picker(String queue, Function<Peek, List<Peek.Found>> peek, Predicate<Head> wanted) {
+        this(queue, peek, wanted, System::nanoTime);
+    }
+
+    Picker(String queue, Function<Peek, List<Peek.Found>> peek, Predicate<Head> wanted, LongSupplier clock) {
+        this.clock = clock;
         this.peek = peek;
         this.wanted = wanted;
         scans.add(new Scan(Peek.ofNamed(queue, true)));
@@ -57,8 +64,10 @@ public final class Picker {
         private final Peek first;
         private final List<Head> found = new ArrayList<>();
         private Peek next;
-        private long againAt = System.nanoTime();
+        private long againAt = clock.getAsLong();
         private boolean sawEnd;
+        private long emptyPageNanos;
+        private long restUntil = clock.getAsLong();
 
         Scan(Peek first) {
             this.first = first;
@@ -69,7 +78,7 @@ public final class Picker {
             found.clear();
             next = first;
             sawEnd = false;
-            againAt = System.nanoTime() - FREE_NANOS;
+            againAt = clock.getAsLong() - FREE_NANOS;
         }
 
         <T> Optional<T> next(BiFunction<String, List<Long>, Optional<T>> take, ToLongFunction<T> offset) {
@@ -87,7 +96,7 @@ public final class Picker {
         }
 
         private boolean isDue() {
-            return System.nanoTime() - againAt >= 0;
+            return clock.getAsLong() - againAt >= 0;
         }
 
         private <T> Optional<T> goOn(BiFunction<String, List<Long>, Optional<T>> take, ToLongFunction<T> offset) {
@@ -114,19 +123,36 @@ public final class Picker {
             return Optional.empty();
         }
 
+        /**
+         * A server may pass many finished partitions for one empty page. If that has been slow twice in a row, the scan rests. A slow
+         * network or database is no reason, and shows in the other scan too.
+         */
+        private void chargeEmptyPage(long nanos) {
+            long usual = scans.stream().filter(scan -> scan.first.isOfDefault()).mapToLong(scan -> scan.emptyPageNanos).sum();
+            long excess = Math.min(nanos, emptyPageNanos) - PAUSE_FACTOR * usual - FREE_NANOS;
+            emptyPageNanos = nanos;
+            if (!first.isOfDefault() && excess > 0) {
+                restUntil = clock.getAsLong() + PAUSE_FACTOR * excess;
+            }
+        }
+
         /** Reads on until it has found something. Expired messages are taken too, which gives them up. */
         private boolean look() {
             while (found.isEmpty()) {
-                long start = System.nanoTime();
+                long start = clock.getAsLong();
+                if (start - restUntil < 0) {
+                    return false;
+                }
                 List<Peek.Found> page = peek.apply(next);
                 if (page.isEmpty()) {
                     sawEnd = true;
+                    chargeEmptyPage(clock.getAsLong() - start);
                     return false;
                 }
                 page.stream().filter(message -> message.expired() || wanted.test(message.head()))
                     .sorted(Comparator.comparingInt(Peek.Found::priority).reversed()).map(Peek.Found::head).forEach(found::add);
                 next = next.behind(page);
-                againAt += found.isEmpty() && !sawEnd ? PAUSE_FACTOR * (System.nanoTime() - start) : 0;
+                againAt += found.isEmpty() && !sawEnd ? PAUSE_FACTOR * (clock.getAsLong() - start) : 0;
             }
             return true;
         }
