@@ -1,6 +1,7 @@
 package dev.lockstep.group;
 
 import dev.lockstep.platform.database.Transactions;
+import dev.lockstep.platform.job.Pace;
 import dev.lockstep.platform.job.PeriodicJob;
 import dev.lockstep.platform.wake.PartitionsReady;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -29,6 +30,7 @@ public class MatchCountJob implements PeriodicJob {
     /** A pop soon ends, but a handler's transaction may take long. So a turn comes back to busy partitions only a few times. */
     private static final int MAX_RETURNS = 10;
     private static final long BUSY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long PAUSES_OF_SWEEP = 50;
 
     @Inject
     private MatchCountRepository counts;
@@ -36,6 +38,7 @@ public class MatchCountJob implements PeriodicJob {
     private Transactions transactions;
 
     private final PendingFilterScans pendingScans = new PendingFilterScans();
+    private final Pace sweeps = new Pace(System::nanoTime);
     private volatile boolean hasFilters = true;
     private volatile @Nullable Run latest;
 
@@ -66,10 +69,15 @@ public class MatchCountJob implements PeriodicJob {
         latest = run;
         Map<Long, String> filtered = transactions.call(counts::filteredQueues);
         hasFilters = !filtered.isEmpty();
-        PendingFilterScans.Places places = pendingScans.take(filtered, System.nanoTime());
-        if (places.queueIds().isEmpty() && places.partitionIds().isEmpty()) {
-            return;
+        PendingFilterScans.Places places = pendingScans.take(filtered, System.nanoTime(), sweeps.hasRested(PAUSES_OF_SWEEP));
+        if (!places.queueIds().isEmpty()) {
+            sweeps.run(() -> scan(places));
+        } else if (!places.partitionIds().isEmpty()) {
+            scan(places);
         }
+    }
+
+    private void scan(PendingFilterScans.Places places) {
         boolean isDone = false;
         try {
             List<FilteredPartition> outdated = transactions.call(() -> counts.outdated(places));

@@ -39,8 +39,8 @@ final class PendingFilterScans {
      *
      * @param filtered for each queue with filtered groups, a text that changes when one of them does
      */
-    synchronized Places take(Map<Long, String> filtered, long nanos) {
-        boolean sweeps = watched.isEmpty() || nanos - sweptAt >= SWEEP.toNanos();
+    synchronized Places take(Map<Long, String> filtered, long nanos, boolean maySweep) {
+        boolean sweeps = watched.isEmpty() || (maySweep && nanos - sweptAt >= SWEEP.toNanos());
         filtered.forEach((queueId, groups) -> {
             if (sweeps || !groups.equals(watched.get(queueId))) {
                 queueIds.add(queueId);

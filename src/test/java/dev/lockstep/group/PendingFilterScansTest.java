@@ -18,7 +18,7 @@ class PendingFilterScansTest {
 
     @BeforeEach
     void beginsWithAllQueues() {
-        assertEquals(EVERYWHERE, pendingScans.take(FILTERED, 0));
+        assertEquals(EVERYWHERE, pendingScans.take(FILTERED, 0, true));
     }
 
     @Test
@@ -26,19 +26,20 @@ class PendingFilterScansTest {
         pendingScans.add(1, List.of(10L));
         pendingScans.add(3, List.of(30L));
 
-        assertEquals(new Places(Set.of(), Set.of(10L)), pendingScans.take(FILTERED, 1));
-        assertEquals(NOWHERE, pendingScans.take(FILTERED, 2));
+        assertEquals(new Places(Set.of(), Set.of(10L)), pendingScans.take(FILTERED, 1, true));
+        assertEquals(NOWHERE, pendingScans.take(FILTERED, 2, true));
     }
 
     @Test
     void namesTheWholeQueueOfANewOrChangedGroup() {
-        assertEquals(new Places(Set.of(2L, 3L), Set.of()), pendingScans.take(Map.of(1L, "a", 2L, "changed", 3L, "new"), 1));
+        assertEquals(new Places(Set.of(2L, 3L), Set.of()), pendingScans.take(Map.of(1L, "a", 2L, "changed", 3L, "new"), 1, true));
     }
 
     @Test
     void namesAllQueuesOnceAMinute() {
-        assertEquals(NOWHERE, pendingScans.take(FILTERED, PendingFilterScans.SWEEP.toNanos() - 1));
-        assertEquals(EVERYWHERE, pendingScans.take(FILTERED, PendingFilterScans.SWEEP.toNanos()));
-        assertEquals(NOWHERE, pendingScans.take(FILTERED, PendingFilterScans.SWEEP.toNanos() + 1));
+        assertEquals(NOWHERE, pendingScans.take(FILTERED, PendingFilterScans.SWEEP.toNanos() - 1, true));
+        assertEquals(NOWHERE, pendingScans.take(FILTERED, PendingFilterScans.SWEEP.toNanos(), false));
+        assertEquals(EVERYWHERE, pendingScans.take(FILTERED, PendingFilterScans.SWEEP.toNanos(), true));
+        assertEquals(NOWHERE, pendingScans.take(FILTERED, PendingFilterScans.SWEEP.toNanos() + 1, true));
     }
 }
