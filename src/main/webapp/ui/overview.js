@@ -83,6 +83,7 @@ const tile = (name, value, more, link) => html`<a class="tile" href=${link}><spa
 
 export function view({ attention: verdict, activity, backlogs, all, history }, { me }) {
   const { items, capturedAt, total, urgent } = all ?? verdict
+  if (!backlogs) return html`<h1 tabindex="-1" class="alone">No figures yet</h1>${attention(items, undefined, nothing, me)}`
   if (backlogs.total === 0) {
     return html`<h1 tabindex="-1" class="alone">Ready for the first message</h1>${items.length ? attention(items, capturedAt) : nothing}
       <div class="empty"><p class="title">Push a message</p><p>This creates the queue. It appears here automatically.</p>

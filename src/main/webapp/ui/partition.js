@@ -1,9 +1,10 @@
 // One partition: where each group stands in it, what blocks it, and what helps.
 import { ask } from './actions.js'
-import { encode, now, path } from './api.js'
+import { encode, now } from './api.js'
 import { age, count, group, number, outOf, relative } from './format.js'
 import { pause, paused, resume } from './pauses.js'
 import { listed, messages, seek } from './queue.js'
+import { figuresOf } from './queues.js'
 import { to } from './route.js'
 import { badge, empty, heading, html, mark, named, nothing, section, svg, when } from './ui.js'
 import { kindOf, openMessages, workActions, workStory } from './work.js'
@@ -18,7 +19,7 @@ const NOBODY = 60_000
 
 export async function load({ get, path: [, id] }) {
   const partition = await get(`api/v1/resources/partitions/${encode(id)}?excluded=true&dead=true`)
-  const [known, { queues: [figures] }, around] = await Promise.all([get('api/v1/pauses'), get(path('api/v1/resources/backlogs', { queue: partition.queue })),
+  const [known, { queues: [figures] }, around] = await Promise.all([get('api/v1/pauses'), figuresOf(get, partition.queue),
     listed(get, { queue: partition.queue, partition: partition.partition, from: '2000-01-01T00:00:00Z', limit: AROUND })])
   const pauses = known.pauses.filter(one => one.queue === partition.queue && (one.partition === null || one.partition === undefined || one.partition === partition.partition))
   return { partition, pauses, around, figures }

@@ -9,6 +9,7 @@ import { pause, paused, resume } from './pauses.js'
 import { push } from './push.js'
 import { purge, remove } from './queue-actions.js'
 import { optionsOf } from './queue-options.js'
+import { figuresOf } from './queues.js'
 import { filter, to } from './route.js'
 import { about, byState, chosenGroup, countOf, linkTo, loadStates, STATES } from './states.js'
 import { badge, cell, empty, facts, heading, html, icon, mark, named, nothing, pages, preview, refresh, repeat, section, when } from './ui.js'
@@ -41,7 +42,7 @@ export const listed = async (get, asked) => withStates(await get(path('api/v1/me
 
 export async function load({ get, me, path: [, name], query }) {
   const [states, workers, backlogs, verdict, known] = await Promise.all([loadStates({ get, query }, name), get(path('api/v1/workers', { queue: name })),
-    get(path('api/v1/resources/backlogs', { queue: name })), get(path('api/v1/attention', { queue: name })), get('api/v1/pauses')])
+    figuresOf(get, name), get(path('api/v1/attention', { queue: name })), get('api/v1/pauses')])
   const pauses = known.pauses.filter(one => one.queue === name)
   const figures = backlogs.queues.find(one => one.queue === name)
   // a new queue has no figures yet
@@ -158,9 +159,10 @@ export function view(data, { path: [, name], query, me }) {
     ${section('Groups', counts.unread ? unread(name, data.kind) : groups(name, data, me))}
     ${section('Consumers', consumers(data.workers, figures, counts))}
     ${figures ? section('Traffic', html`${facts([['Oldest', age(figures.oldestAt, capturedAt)], ['In / min', number(figures.pushedPerMinute)], ['Out / min', number(figures.settledPerMinute)],
-        ['Dead letters of all groups', figures.deadLetters ? html`<a href=${to(['dead-letters'], { queue: name })}>${capped(figures.deadLetters)}</a>` : 0]])}
+        ['Dead letters of all groups', figures.deadLetters ? html`<a href=${to(['dead-letters'], { queue: name })}>${capped(figures.deadLetters)}</a>` : 0],
+        ['As of', `${age(capturedAt)} ago`]])}
       ${rangedChart(data.history ?? { label: 'Messages pushed and settled in the last 30 minutes', unit: 'messages a minute', times: figures.pushed.map((_, i) => start + i * 60_000), series: [{ name: 'Pushed', values: figures.pushed }, { name: 'Settled', values: figures.settled }] }, '30 min')}`)
-      : html`<p class="band spaced">${mark('idle')}<span>The chart appears in a few seconds, when the statistics are refreshed.</span></p>`}
+      : html`<p class="band spaced">${mark('idle')}<span>The chart appears when the statistics are refreshed.</span></p>`}
     <nav class="tabs" aria-label="Parts of the queue">${Object.entries(TABS).map(([key, label]) => html`<a href=${to(['queues', name], { tab: key === 'partitions' ? null : key, range: query.range })} aria-current=${key === tab ? 'true' : nothing}>${label}</a>`)}</nav>
     ${tab === 'partitions' && data.partitions ? html`${counts.groups.length > 1 && data.partitions.partitions.length ? html`<p class="filters">Each partition as its slowest group sees it</p>` : nothing}${partitions(data.partitions.partitions, query)}` : tab === 'messages' && data.messages ? browse(data, query, name, me) : tab === 'options' && data.queue ? optionsOf(data, me) : html`<p class="soft">Loading…</p>`}`
 }

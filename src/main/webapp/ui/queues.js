@@ -15,6 +15,10 @@ export const interval = 10_000
 
 export const load = ({ get, query }) => get(path('api/v1/resources/backlogs', { sort: query.sort ?? 'attention', search: query.search, namespace: query.namespace, limit: LIMIT, offset: query.offset }))
 
+/** The figures of one queue. A page of a queue also works while the server has none. */
+export const figuresOf = (get, queue) => get(path('api/v1/resources/backlogs', { queue }))
+  .catch(e => e.status === 503 ? { queues: [] } : Promise.reject(e))
+
 /** The server counts delayed messages up to this number. */
 const MAX_COUNTED = 100_000
 
@@ -33,7 +37,7 @@ export const table = (queues, capturedAt) => html`<table class="rows queues"><th
 
 export function view(data, { query, me }) {
   const sort = query.sort ?? 'attention'
-  return html`${heading('Queues', { beside: html`<span class="soft">${number(data.total)}</span>`,
+  return html`${heading('Queues', { beside: html`<span class="soft">${number(data.total)}, as of ${age(data.capturedAt)} ago</span>`,
     actions: me.mayOperate ? html`<button @click=${create}>New queue…</button>` : nothing })}
     <div class="filters"><label class="search">${icon('search')}<input type="search" aria-label="Part of the name of a queue or group" placeholder="Queue or group" .value=${query.search ?? ''}
         @input=${event => filter({ search: event.target.value, offset: null }, true)}></label>

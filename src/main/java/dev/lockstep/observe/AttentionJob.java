@@ -52,9 +52,7 @@ public class AttentionJob implements PeriodicJob {
 
     @Override
     public void run(Run run) {
-        if (statistics.latest() != null) {
-            List<Item> items = verdicts.ofAllTenants(Cell.current().isFirst() ? locks.recentHolders() : List.of());
-            counts = items.stream().collect(Collectors.groupingBy(item -> new Labels(item.kind(), item.isUrgent()), Collectors.counting()));
-        }
+        List<Item> items = verdicts.ofAllTenants(Cell.current().isFirst() ? locks.recentHolders() : List.of());
+        counts = items.stream().collect(Collectors.groupingBy(item -> new Labels(item.kind(), item.isUrgent()), Collectors.counting()));
     }
 }

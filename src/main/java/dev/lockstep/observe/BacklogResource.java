@@ -160,6 +160,9 @@ public class BacklogResource {
     @Path("summary")
     @QueueFrom(Source.NOWHERE)
     public Summary summary() {
+        if (!latest.exist()) {
+            return new Summary(attention.attention(null, "6"), null, null);
+        }
         return new Summary(attention.attention(null, "6"), activity(null), backlogs(null, null, null, null, "8", null));
     }
 

@@ -73,9 +73,14 @@ public class LatestFigures implements ContainerRequestFilter, ContainerResponseF
         return latest().figures();
     }
 
+    /** Whether the figures have been read since the start of the server. */
+    boolean exist() {
+        return statistics.latest() != null;
+    }
+
     /** Returns the stalled schedules of all tenants. */
     List<StalledSchedule> stalledSchedules() {
-        return latest().stalled();
+        return exist() ? latest().stalled() : List.of();
     }
 
     /** Not one of the figures, which cannot be read while the pool is full. Only the default tenant learns of them. */
@@ -84,7 +89,7 @@ public class LatestFigures implements ContainerRequestFilter, ContainerResponseF
     }
 
     double oldestSnapshotSeconds() {
-        return latest().oldestSnapshotSeconds();
+        return exist() ? latest().oldestSnapshotSeconds() : 0;
     }
 
     /** Whether the figures could not be read for a minute. */
@@ -103,6 +108,9 @@ public class LatestFigures implements ContainerRequestFilter, ContainerResponseF
 
     @Override
     public void filter(ContainerRequestContext request) {
+        if (!exist()) {
+            return;
+        }
         EntityTag tag = tag(request);
         // taken before the resource reads the figures: a response may be newer than its tag, but never older
         request.setProperty(TAG, tag);
@@ -138,7 +146,7 @@ public class LatestFigures implements ContainerRequestFilter, ContainerResponseF
 
     @Override
     public void filter(ContainerRequestContext request, ContainerResponseContext response) {
-        if (response.getStatus() == Response.Status.OK.getStatusCode()) {
+        if (response.getStatus() == Response.Status.OK.getStatusCode() && request.getProperty(TAG) != null) {
             response.getHeaders().putSingle(HttpHeaders.ETAG, request.getProperty(TAG));
             response.getHeaders().putSingle(HttpHeaders.CACHE_CONTROL, "private, no-cache");
             if (request.getProperty(RESPONSES) instanceof Responses latest && latest.bodies().size() < MAX_RESPONSES) {

@@ -15,6 +15,9 @@ final class ReadingBudget {
     /** What is read with statements of its own. */
     enum Part { BACKLOGS, HOLDS, TIMERS, DEAD_LETTERS, SCHEDULES }
 
+    /** A failed read counts with a tenth of its time, because its cause may end at any moment. */
+    private static final int FAILURE_DISCOUNT = 10;
+
     private final LongSupplier nanos;
     private final Map<Part, Long> lastTook = new EnumMap<>(Part.class);
     private long begunAt;
@@ -37,10 +40,15 @@ final class ReadingBudget {
 
     <T> T read(Part part, Supplier<T> reader) {
         long start = nanos.getAsLong();
-        T result = reader.get();
-        long took = nanos.getAsLong() - start;
-        spent += Math.min(took, lastTook.getOrDefault(part, 0L));
-        lastTook.put(part, took);
-        return result;
+        int discount = FAILURE_DISCOUNT;
+        try {
+            T result = reader.get();
+            discount = 1;
+            return result;
+        } finally {
+            long took = (nanos.getAsLong() - start) / discount;
+            spent += Math.min(took, lastTook.getOrDefault(part, 0L));
+            lastTook.put(part, took);
+        }
     }
 }

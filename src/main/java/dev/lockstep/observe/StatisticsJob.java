@@ -49,6 +49,7 @@ public class StatisticsJob implements PeriodicJob {
     private List<DeadLetterRow> deadLetters;
     private List<StalledSchedule> stalled = List.of();
     private long readAt;
+    private boolean hasFailed;
     private volatile Latest latest;
 
     /**
@@ -96,11 +97,17 @@ public class StatisticsJob implements PeriodicJob {
         long start = System.nanoTime();
         Figures figures = latest == null ? null : latest.figures();
         boolean isOld = latest == null || start - readAt > MAX_AGE_NANOS;
+        boolean isAllowed = budget.allowsRound(settings.number(Setting.METRICS_MAX_LOAD_PERCENT));
+        if (hasFailed && !isAllowed) {
+            throw new IllegalStateException("the last read of the statistics failed, and the next one is not due yet");
+        }
         if (!isOld && !hasChanged(activity)) {
             figures = figures.at(activity.now());
-        } else if (isOld || budget.allowsRound(settings.number(Setting.METRICS_MAX_LOAD_PERCENT))) {
+        } else if (isOld || isAllowed) {
             budget.beginRound();
+            hasFailed = true;
             figures = read(activity, isOld);
+            hasFailed = false;
             metrics.show(figures, (int) settings.number(Setting.METRICS_MAX_BACKLOGS));
             readAt = start;
         }

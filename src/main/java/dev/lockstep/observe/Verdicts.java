@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -65,7 +66,7 @@ public class Verdicts {
      * @param urgent how many of all items are urgent
      * @param items the most urgent first
      */
-    public record Verdict(String capturedAt, String verdict, int total, long urgent, List<AttentionItem> items) {
+    public record Verdict(@Nullable String capturedAt, String verdict, int total, long urgent, List<AttentionItem> items) {
     }
 
     /**
@@ -93,10 +94,10 @@ public class Verdicts {
     Verdict attention(@Nullable String queue, @Nullable String limit) {
         String ofQueue = Parameters.name(queue);
         Page page = Page.of(limit, null, MAX_ITEMS, MAX_ITEMS);
-        Figures figures = latest.get();
+        Figures figures = figures();
         List<Item> items = visibleTo(caller.get().tenant(), figures, latest.lockHolders());
         if (ofQueue != null) {
-            items.removeIf(item -> !ofQueue.equals(item.queue()));
+            items.removeIf(item -> !ofQueue.equals(item.queue()) && (latest.exist() || item.kind() != Kind.STATISTICS_OLD));
         }
         long urgent = items.stream().filter(Item::isUrgent).count();
         return new Verdict(WireTime.millis(figures.capturedAt()), urgent > 0 ? "attention" : "ok", items.size(), urgent,
@@ -105,13 +106,18 @@ public class Verdicts {
 
     /** Returns the items of all tenants, without duplicates. */
     List<Item> ofAllTenants(List<Holder> lockHolders) {
-        Figures figures = latest.get();
+        Figures figures = figures();
         Set<UUID> others = new HashSet<>(figures.tenants().keySet());
         latest.stalledSchedules().forEach(schedule -> others.add(schedule.tenant()));
         others.remove(Caller.DEFAULT_TENANT);
         List<Item> items = visibleTo(Caller.DEFAULT_TENANT, figures, lockHolders);
         others.forEach(tenant -> items.addAll(ofQueues(tenant, figures)));
         return items;
+    }
+
+    /** Without figures, the problems of the server are still known. */
+    private Figures figures() {
+        return latest.exist() ? latest.get() : new Figures(null, Map.of());
     }
 
     private List<Item> visibleTo(UUID tenant, Figures figures, List<Holder> lockHolders) {
@@ -136,7 +142,9 @@ public class Verdicts {
     /** What concerns the whole server. Only the default tenant learns about its jobs, its applications and its database. */
     private List<Item> ofServer(UUID tenant, Instant now, List<Holder> lockHolders) {
         List<Item> items = new ArrayList<>();
-        if (latest.isOld()) {
+        if (!latest.exist()) {
+            items.add(Item.ofServer(Kind.STATISTICS_OLD, null, "Statistics have not been read since the start; see the server log"));
+        } else if (latest.isOld()) {
             items.add(Item.ofServer(Kind.STATISTICS_OLD, now, "Statistics are stale: the database has not responded for a minute"));
         }
         storage.shortage().ifPresent(text -> items.add(Item.ofServer(Kind.STORAGE_FULL, null, text)));

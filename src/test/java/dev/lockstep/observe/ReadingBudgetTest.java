@@ -1,6 +1,7 @@
 package dev.lockstep.observe;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.observe.ReadingBudget.Part;
@@ -39,6 +40,23 @@ class ReadingBudgetTest {
         budget.read(Part.TIMERS, () -> clock.addAndGet(1));
 
         clock.addAndGet(4948);
+        assertFalse(budget.allowsRound(2));
+        clock.incrementAndGet();
+        assertTrue(budget.allowsRound(2));
+    }
+
+    @Test
+    void readsThatKeepTimingOutGetAPause() {
+        for (int i = 0; i < 2; i++) {
+            assertTrue(budget.allowsRound(2));
+            budget.beginRound();
+            assertThrows(IllegalStateException.class, () -> budget.read(Part.BACKLOGS, () -> {
+                clock.addAndGet(30_000);
+                throw new IllegalStateException("timeout");
+            }));
+        }
+
+        clock.addAndGet(119_999);
         assertFalse(budget.allowsRound(2));
         clock.incrementAndGet();
         assertTrue(budget.allowsRound(2));
