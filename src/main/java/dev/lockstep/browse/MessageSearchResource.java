@@ -41,6 +41,8 @@ import java.util.UUID;
 public class MessageSearchResource {
     static final int MAX_RESULTS = 50;
     private static final Duration LIMIT = Duration.ofSeconds(2);
+    /** A step looks at each partition. If even the first one were cut off, the search would never move on. */
+    private static final Duration FIRST_STEP_LIMIT = Duration.ofSeconds(20);
     /** Messages that one statement reads, at first and at most; fewer where they may be large. */
     private static final int FIRST_STEP = 500;
     private static final int MAX_STEP = 10_000;
@@ -142,7 +144,7 @@ public class MessageSearchResource {
             long left = LIMIT.toMillis();
             while (!isComplete && left > 0 && found.size() < MAX_RESULTS) {
                 try {
-                    isComplete = look(step, left);
+                    isComplete = look(step, searched == 0 ? FIRST_STEP_LIMIT.toMillis() : left);
                     step = Math.min(2 * step, most);
                 } catch (RuntimeException e) {
                     if (DatabaseFailure.of(e) != DatabaseFailure.DEADLINE) {

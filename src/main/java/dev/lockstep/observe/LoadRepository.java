@@ -60,6 +60,7 @@ public class LoadRepository extends PipelineRepository {
         select q.name, count(*) as groups
         from lockstep.queue q
         join (select p.queue_id, c.consumer_group as name from lockstep.partition p join lockstep.cursor c on c.partition_id = p.id
+              group by p.queue_id, c.consumer_group
               union
               select queue_id, name from lockstep.consumer_group) g on g.queue_id = q.id
         where q.tenant = ? and g.name <> '__QUEUE_MODE__'
