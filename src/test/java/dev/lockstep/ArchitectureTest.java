@@ -217,7 +217,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule EACH_WING_USES_THOSE_BEFORE_IT = Architectures.layeredArchitecture().consideringOnlyDependenciesInLayers()
         .layer("log").definedBy(packages("queue message append push fetch filter storage pause archive"))
-        .layer("delivery").definedBy(packages("group cursor ack limit claim workqueue ready pop hold"))
+        .layer("delivery").definedBy(packages("group backlog cursor ack limit claim workqueue ready pop hold"))
         .layer("features").definedBy(packages("kv timer schedule bundle stream intake deadletter retention"))
         .layer("ways in").definedBy(packages("transaction worker pull"))
         .layer("operate").definedBy(packages("browse jobs observe history admin application"))

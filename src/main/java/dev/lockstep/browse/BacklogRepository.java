@@ -4,9 +4,11 @@ import dev.lockstep.browse.PartitionViews.PartitionBacklog;
 import dev.lockstep.browse.QueueViews.Depth;
 import dev.lockstep.browse.QueueViews.PartitionDepth;
 import dev.lockstep.group.Backlog;
+import dev.lockstep.group.Cohorts;
 import dev.lockstep.group.GroupTraitsRepository;
 import dev.lockstep.group.GroupTraitsRepository.Traits;
 import dev.lockstep.message.DelayedMessageRepository;
+import dev.lockstep.message.StoredMessages;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Conditions;
 import dev.lockstep.platform.database.PipelineRepository;
@@ -53,24 +55,32 @@ public class BacklogRepository extends PipelineRepository {
 
     // the sums are over all partitions, also those beyond the limit; a queue without groups has everything before it
     private static final String DEPTH = """
-        , depth as (
-            select p.name, coalesce(b.unsettled, p.stored) as pending, coalesce(b.leased, 0) as processing
+        , depth as materialized (
+            select p.name, p.cohort, p.partitions, coalesce(b.unsettled, p.stored) as pending, coalesce(b.leased, 0) as processing
             from part p
-            left join chosen c on true
-            left join backlog b on b.partition_id = p.id and b.consumer_group = c.name
+            full join (select * from backlog where consumer_group = (select name from chosen)) b on b.partition_id = p.id
+        ), listed as (
+            select name, pending, processing from depth where partitions = 1
+            union all
+            select v.name, case when u.pending > 0 then %s else 0 end, 0
+            from (select d.pending, unnest(h.ids) as id from cohort h join depth d on d.cohort = h.id where d.partitions > 1) u
+            cross join lateral (select * from lockstep.partition where id = u.id limit 1) v
+            where (u.id in (select unnest(array(
+                select id from lockstep.partition where queue_id = (select queue_id from chosen_queue) order by name limit %d)))) is true
         )
-        select d.name, d.pending, d.processing, sum(d.pending) over ()::bigint as all_pending,
-               sum(d.processing) over ()::bigint as all_processing,
-               count(*) filter (where d.pending > 0) over () as partitions_pending,
-               count(*) filter (where d.pending > d.processing) over () as partitions_ready,
+        select l.name, l.pending, l.processing, t.all_pending, t.all_processing, t.partitions_pending, t.partitions_ready,
                coalesce((select g.conflation from lockstep.consumer_group g join chosen c on c.name = g.name
                          where g.queue_id = (select queue_id from part limit 1)), false) as conflation
-        from depth d
-        order by d.name
-        limit ?""";
-    private static final String DEPTH_OF_GROUP = Backlog.ofGroup(Backlog.OF_QUEUE) + """
+        from (select sum(pending)::bigint as all_pending, sum(processing)::bigint as all_processing,
+                     sum(partitions) filter (where pending > 0)::bigint as partitions_pending,
+                     sum(partitions) filter (where pending > processing)::bigint as partitions_ready
+              from depth) t
+        cross join listed l
+        order by l.name
+        limit ?""".formatted(StoredMessages.count("v"), MAX_PARTITIONS);
+    private static final String DEPTH_OF_GROUP = Cohorts.of(Backlog.OF_QUEUE).forOneGroup().forSums() + """
         , chosen as (select distinct name from queue_group)""" + DEPTH;
-    private static final String DEPTH_OF_SLOWEST = Backlog.of(Backlog.OF_QUEUE) + SLOWEST_OF_QUEUE + """
+    private static final String DEPTH_OF_SLOWEST = Cohorts.of(Backlog.OF_QUEUE).forSums() + SLOWEST_OF_QUEUE + """
         , chosen as (select consumer_group as name from slowest)""" + DEPTH;
 
     private static final String LARGEST = SLOWEST_OF_PARTITION + """
@@ -89,7 +99,7 @@ public class BacklogRepository extends PipelineRepository {
         left join lockstep.message m on m.partition_id = l.id and m.message_offset = l.next_read and l.next_read < l.next_offset
         order by l.unsettled desc, l.id""";
 
-    private static final String SPREAD = Backlog.of(Backlog.OF_TENANT) + """
+    private static final String SPREAD = Cohorts.of(Backlog.OF_TENANT).forAges() + """
         , lag as (
             select queue_id, max(messages) as messages, extract(epoch from clock_timestamp() - min(oldest)) as age
             from (select b.queue_id, sum(b.unsettled) as messages, min(""" + Backlog.OLDEST + """
@@ -108,18 +118,24 @@ public class BacklogRepository extends PipelineRepository {
         from lag""";
 
     private static final String LAGS = """
-        , lagging as (
-            select b.queue_id, b.consumer_group, b.unsettled, extract(epoch from clock_timestamp() - (""" + Backlog.OLDEST + """
-                )) * 1000 as age_ms
-            from backlog b
+        , mean as materialized (
+            select p.id, case when p.partitions > 1 then (
+                select avg(extract(epoch from statement_timestamp() - %s)) * 1000
+                from (select unnest(h.ids) as id) u) end as age_ms
+            from cohort h join part p on p.cohort = h.id where h.is_awaited
+        ), lagging as (
+            select b.queue_id, b.consumer_group, b.unsettled, b.partitions, m.age_ms as mean_ms,
+                extract(epoch from clock_timestamp() - (%s)) * 1000 as age_ms
+            from backlog b left join mean m on m.id = b.partition_id
             where b.unsettled > 0)
-        select q.name as queue, q.namespace, q.task, l.consumer_group, count(*) as partitions, sum(l.unsettled)::bigint as messages,
-               round(avg(l.age_ms))::bigint as avg_ms, round(max(l.age_ms))::bigint as max_ms
+        select q.name as queue, q.namespace, q.task, l.consumer_group, sum(l.partitions)::bigint as partitions,
+               sum(l.unsettled)::bigint as messages, round(max(l.age_ms))::bigint as max_ms,
+               round(sum(coalesce(l.mean_ms, l.age_ms) * l.partitions) / sum(l.partitions))::bigint as avg_ms
         from lagging l
         join lockstep.queue q on q.id = l.queue_id
         group by q.name, q.namespace, q.task, l.consumer_group
         order by max_ms desc nulls last, q.name, l.consumer_group
-        limit ?""";
+        limit ?""".formatted(Cohorts.FIRST_MESSAGE, Backlog.OLDEST);
 
     /**
      * How far a group lags on a queue.
@@ -180,7 +196,8 @@ public class BacklogRepository extends PipelineRepository {
     List<PartitionBacklog> largest(UUID tenant, String queue, String partition, String search, long limit) {
         Conditions asked = new Conditions().and("q.name = ?", queue);
         Conditions named = new Conditions().and("p.name = ?", partition).and("p.name ~ ?", NameSearch.pattern(search));
-        return search(Backlog.inPartitions(partitions(asked) + named.sql()) + LARGEST, row -> new PartitionBacklog(row.getString("queue"),
+        String backlog = Cohorts.of(partitions(asked)).withoutIncoming().among("true" + named.sql()).forFirstAndLargest(limit);
+        return search(backlog + LARGEST, row -> new PartitionBacklog(row.getString("queue"),
             row.getString("partition"), row.getString("id"), row.getLong("unsettled") - row.getLong("leased"), row.getLong("leased"),
             Columns.longOrNull(row, "lag"), row.getLong("retrying")),
             asked.between(List.of(tenant), named.between(List.of(), limit))).list();
@@ -198,7 +215,8 @@ public class BacklogRepository extends PipelineRepository {
     /** Each group that lags on a queue, the one with the oldest message first. */
     public List<QueueLag> lags(UUID tenant, QueueFilter filter) {
         Conditions asked = filter.conditions();
-        return searchQueues(Backlog.of(partitions(asked)) + LAGS, row -> new QueueLag(row.getString("queue"), row.getString("namespace"),
+        String backlog = Cohorts.of(partitions(asked)).forAges();
+        return searchQueues(backlog + LAGS, row -> new QueueLag(row.getString("queue"), row.getString("namespace"),
             row.getString("task"), row.getString("consumer_group"), row.getLong("partitions"), row.getLong("messages"),
             row.getLong("avg_ms"), row.getLong("max_ms")), asked.between(List.of(tenant), MAX_LAGS)).list();
     }

@@ -7,6 +7,7 @@ import dev.lockstep.browse.QueueViews.QueueOutline;
 import dev.lockstep.browse.QueueViews.Sizes;
 import dev.lockstep.browse.QueueViews.Usage;
 import dev.lockstep.group.Backlog;
+import dev.lockstep.group.Cohorts;
 import dev.lockstep.group.SharedCursors;
 import dev.lockstep.message.StoredMessages;
 import dev.lockstep.platform.database.Columns;
@@ -44,13 +45,13 @@ public class QueueBrowseRepository extends PipelineRepository {
     private static final String BYTES = "pg_column_size(payload) + pg_column_size(transaction_id) + 130";
 
     // a message's mean size is that of the newest four of each of eight partitions
-    private static final String SUMMARIES = Backlog.of("p.queue_id = any (?)") + BacklogRepository.SLOWEST_OF_QUEUE + """
+    private static final String SUMMARIES = Cohorts.of("p.queue_id = any (?)").forSums() + BacklogRepository.SLOWEST_OF_QUEUE + """
         select q.id, coalesce(t.partitions, 0) as partitions, coalesce(t.non_empty, 0) as non_empty, coalesce(t.total, 0) as total,
                coalesce(s.unsettled, t.total, 0) as unsettled, coalesce(s.leased, 0) as leased, coalesce(z.bytes, 0) as bytes,
                (select count(*) from lockstep.dead_letter d where d.queue_id = q.id) as dead_letters
         from unnest(?) with ordinality as q (id, place)
-        left join (select queue_id, count(*) as partitions, count(*) filter (where next_offset > log_start) as non_empty,
-                          sum(stored)::bigint as total
+        left join (select queue_id, sum(partitions)::bigint as partitions,
+                          sum(partitions) filter (where next_offset > log_start)::bigint as non_empty, sum(stored)::bigint as total
                    from part group by queue_id) t on t.queue_id = q.id
         left join slowest s on s.queue_id = q.id
         cross join lateral (
@@ -75,7 +76,7 @@ public class QueueBrowseRepository extends PipelineRepository {
         """.formatted(BYTES);
 
     private static final String PARTITIONS = Backlog.inPartitions("""
-        p.id in (select i.id from lockstep.partition i where i.queue_id = ? order by i.name limit ? offset ?)""")
+        p.id = any (array(select i.id from lockstep.partition i where i.queue_id = ? order by i.name limit ? offset ?))""")
         + BacklogRepository.SLOWEST_OF_PARTITION + """
         select p.id, p.name, p.created_at, p.stored as total,
                coalesce(b.unsettled, p.stored) as unsettled, coalesce(b.leased, 0) as leased, l.dead_letters,

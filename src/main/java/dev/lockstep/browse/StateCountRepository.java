@@ -1,6 +1,7 @@
 package dev.lockstep.browse;
 
 import dev.lockstep.group.Backlog;
+import dev.lockstep.group.Cohorts;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
@@ -8,6 +9,8 @@ import dev.lockstep.platform.security.QuotesValues;
 import dev.lockstep.queue.Queue;
 import dev.lockstep.step.Ack;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,12 +23,15 @@ import org.jspecify.annotations.Nullable;
 public class StateCountRepository extends PipelineRepository {
     private static final int MAX_COUNTED = DelayedBrowseRepository.MAX_COUNTED;
 
-    private static final String GROUPS = Backlog.of(Backlog.OF_QUEUE) + """
+    /** A queue without groups gets a row without a name, which has all its messages. */
+    private static final String GROUPS = Cohorts.of(Backlog.OF_QUEUE).forSums() + """
 
-        select coalesce(b.consumer_group, g.name) as consumer_group, g.message_filter, g.description, b.unsettled, b.leased, b.retrying
+        select coalesce(b.consumer_group, g.name) as consumer_group, g.message_filter, g.description, b.leased, b.retrying,
+            coalesce(b.unsettled, t.stored) as unsettled
         from (select consumer_group, sum(unsettled)::bigint as unsettled, sum(leased)::bigint as leased, sum(retrying)::bigint as retrying
           from backlog group by consumer_group) b
         full join (select * from lockstep.consumer_group where queue_id = ?) g on g.name = b.consumer_group
+        right join (select sum(stored)::bigint as stored from part) t on true
         order by 1
         limit 1000""";
 
@@ -34,10 +40,8 @@ public class StateCountRepository extends PipelineRepository {
         from (select consumer_group from lockstep.dead_letter where queue_id = ? order by failed_at desc, id desc limit %d) d
         group by consumer_group""".formatted(MAX_COUNTED);
 
-    private static final String QUEUE = Backlog.partitionsOf(Backlog.OF_QUEUE) + """
-
-        select %s as delayed, (select sum(stored)::bigint from part) as stored
-        from lockstep.queue q where q.id = ?""".formatted(DelayedBrowseRepository.COUNT);
+    private static final String DELAYED =
+        "select %s as delayed from lockstep.queue q where q.id = ?".formatted(DelayedBrowseRepository.COUNT);
 
     /**
      * The messages of a queue by state.
@@ -63,25 +67,25 @@ public class StateCountRepository extends PipelineRepository {
         long retrying, long dead) {
     }
 
-    private record OfQueue(long delayed, long stored) {
+    private record GroupRow(boolean exists, GroupStates states) {
     }
 
     QueueStates count(Queue queue, boolean exact) {
         Pipeline pipeline = Pipeline.ofSearches();
         Map<String, Long> dead = new HashMap<>();
         pipeline.query(DEAD, row -> dead.put(row.getString("consumer_group"), row.getLong("dead")), queue.id());
-        Rows<GroupStates> groups = pipeline.query(GROUPS, row -> new GroupStates(row.getString("consumer_group"),
-            PartitionBrowseRepository.where(row), row.getString("description"),
-            Math.max(0, row.getLong("unsettled") - row.getLong("leased") - row.getLong("retrying")),
-            row.getLong("leased"), row.getLong("retrying"), dead.getOrDefault(row.getString("consumer_group"), 0L)),
-            queue.id(), queue.id());
-        Rows<OfQueue> rows = pipeline.query(QUEUE, row -> new OfQueue(row.getLong("delayed"), row.getLong("stored")), queue.id(),
-            queue.id());
+        Rows<GroupRow> groups = pipeline.query(GROUPS, row -> group(row, dead), queue.id(), queue.id());
+        Rows<Long> delayed = pipeline.query(DELAYED, row -> row.getLong("delayed"), queue.id());
         run(pipeline);
-        OfQueue all = rows.first().orElse(new OfQueue(0, 0));
-        boolean unread = groups.list().isEmpty();
-        return new QueueStates(queue.name(), all.delayed(), dead.values().stream().mapToLong(Long::longValue).sum(), MAX_COUNTED, exact,
-            unread, !unread ? groups.list()
-                : List.of(new GroupStates(Ack.QUEUE_MODE, null, null, all.stored(), 0, 0, dead.getOrDefault(Ack.QUEUE_MODE, 0L))));
+        return new QueueStates(queue.name(), delayed.first().orElse(0L), dead.values().stream().mapToLong(Long::longValue).sum(),
+            MAX_COUNTED, exact, !groups.list().get(0).exists(), groups.list().stream().map(GroupRow::states).toList());
+    }
+
+    private static GroupRow group(ResultSet row, Map<String, Long> dead) throws SQLException {
+        String stored = row.getString("consumer_group");
+        String name = stored == null ? Ack.QUEUE_MODE : stored;
+        return new GroupRow(stored != null, new GroupStates(name, PartitionBrowseRepository.where(row), row.getString("description"),
+            Math.max(0, row.getLong("unsettled") - row.getLong("leased") - row.getLong("retrying")),
+            row.getLong("leased"), row.getLong("retrying"), dead.getOrDefault(name, 0L)));
     }
 }

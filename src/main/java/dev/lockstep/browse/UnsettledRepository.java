@@ -4,6 +4,7 @@ import dev.lockstep.browse.DeliveryStatus.State;
 import dev.lockstep.browse.DeliveryStatusRepository.Pair;
 import dev.lockstep.group.AtWork;
 import dev.lockstep.group.Backlog;
+import dev.lockstep.group.Cohorts;
 import dev.lockstep.group.FilteredPartition;
 import dev.lockstep.group.MatchRepository;
 import dev.lockstep.group.MatchRun;
@@ -81,7 +82,7 @@ public class UnsettledRepository extends PipelineRepository {
 
         Kind(State state, String count, String isOpen) {
             this.state = state;
-            this.places = Backlog.ofGroupInPartitions(Backlog.OF_QUEUE + " and p.id >= ?") + PLACES.formatted(count);
+            this.places = PLACES.formatted(count);
             this.open = OPEN.formatted(isOpen);
         }
     }
@@ -117,8 +118,9 @@ public class UnsettledRepository extends PipelineRepository {
 
     UnsettledList list(Queue queue, String group, Kind kind, Start start, int limit) {
         // one more partition, because the first may have nothing left, and another to learn where the next page begins
-        Rows<List<Range>> places = search(kind.places, row -> ranges(queue, group, kind, row), queue.id(), start.partitionId(),
-            group, limit + 2);
+        String backlog = Cohorts.of(Backlog.OF_QUEUE).forOneGroup().withoutIncoming().among("p.id >= ?").forFirstAndLargest(limit + 2L);
+        Rows<List<Range>> places = search(backlog + kind.places, row -> ranges(queue, group, kind, row), queue.id(), group,
+            start.partitionId(), limit + 2);
         Walk walk = new Walk(group, kind, limit);
         for (Range range : places.list().stream().flatMap(List::stream).toList()) {
             long at = walk.through(range, range.partitionId() == start.partitionId() ? start.offset() : 0);

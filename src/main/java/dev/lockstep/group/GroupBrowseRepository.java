@@ -23,10 +23,17 @@ public class GroupBrowseRepository extends PipelineRepository {
     private static final long LAGGING_SECONDS = 300;
     private static final String KIND = "queen";
 
+    private static final String FIRST_BY_NAME = """
+        p.id = any (array(
+            select v.id from chosen_queue o join lockstep.queue q on q.id = o.queue_id
+            cross join lateral (select id, name from lockstep.partition where queue_id = q.id order by name limit %1$d) v
+            order by q.name, v.name limit %1$d))""".formatted(MAX_ROWS);
+
     /** Parameters are the tenant, the group twice and the number of rows. */
-    private static final String DETAIL = Backlog.ofGroup("""
+    private static final String DETAIL = Cohorts.of("""
         p.queue_id in (select q.id from lockstep.queue q where q.tenant = ? and exists (
-            select from lockstep.partition k join lockstep.cursor c on c.partition_id = k.id and c.consumer_group = ? where k.queue_id = q.id))""") + """
+            select from lockstep.partition k join lockstep.cursor c on c.partition_id = k.id and c.consumer_group = ? where k.queue_id = q.id))""")
+        .forOneGroup().among(FIRST_BY_NAME).splitting("true").forSums() + """
         select q.name as queue, coalesce(g.conflation, false) as conflation, g.message_filter, b.partition, b.lease_id, b.last_consumed_at,
                coalesce(b.total_consumed, 0) as total_consumed, b.unsettled, b.leased,
                round(coalesce(extract(epoch from clock_timestamp() - (""" + Backlog.OLDEST + """
@@ -44,29 +51,30 @@ public class GroupBrowseRepository extends PipelineRepository {
         limit ?""";
 
     /** A group without a cursor on a queue is not in the list. */
-    private static final String LIST = Backlog.of(Backlog.OF_TENANT) + """
+    private static final String LIST = Cohorts.of(Backlog.OF_TENANT).forAges() + Backlog.CONSUMED + """
         , summed as (
-            select b.consumer_group, b.queue_id, count(b.committed) as members, count(*) filter (where b.unsettled > 0) as with_lag,
+            select b.consumer_group, b.queue_id, sum(b.partitions) filter (where b.unsettled > 0)::bigint as with_lag,
                    sum(b.unsettled)::bigint as offset_lag, min(""" + Backlog.OLDEST + """
-                   ) as oldest, coalesce(sum(b.total_consumed), 0)::bigint as total_consumed
+                   ) as oldest, sum(b.open_messages)::bigint as open_messages
             from backlog b
-            group by b.consumer_group, b.queue_id
-            having count(b.committed) > 0)
-        select s.consumer_group, q.name as queue, s.members, s.with_lag, s.offset_lag,
-               round(coalesce(extract(epoch from clock_timestamp() - s.oldest), 0))::bigint as time_lag, s.total_consumed,
+            group by b.consumer_group, b.queue_id)
+        select s.consumer_group, q.name as queue, c.cursors as members, s.with_lag, s.offset_lag,
+               round(coalesce(extract(epoch from clock_timestamp() - s.oldest), 0))::bigint as time_lag,
+               c.messages - s.open_messages as total_consumed,
                g.mode, case when g.mode = 'timestamp' then g.start_at end as subscribed_from, g.registered_at,
                coalesce(g.conflation, false) as conflation, g.message_filter
         from summed s
+        join consumed c on c.queue_id = s.queue_id and c.consumer_group = s.consumer_group
         join lockstep.queue q on q.id = s.queue_id
         left join lockstep.consumer_group g on g.queue_id = s.queue_id and g.name = s.consumer_group
         order by s.consumer_group, q.name
         limit ?""";
 
-    private static final String LAGGING = Backlog.of(Backlog.OF_TENANT) + """
+    private static final String LAGGING = Cohorts.of(Backlog.OF_TENANT).forOldest(MAX_ROWS) + """
         , lagging as (
             select b.*, """ + Backlog.OLDEST + """
                 as oldest
-            from backlog b)
+            from backlog b where b.unsettled > 0 offset 0)
         select l.consumer_group, q.name as queue, l.partition, l.partition_id, l.lease_id, l.unsettled,
                round(extract(epoch from clock_timestamp() - l.oldest))::bigint as time_lag, l.oldest, l.last_consumed_at
         from lagging l

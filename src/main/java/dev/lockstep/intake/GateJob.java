@@ -27,7 +27,7 @@ import org.jspecify.annotations.NullMarked;
 @ApplicationScoped
 public class GateJob implements PeriodicJob, Polled {
     private static final long MAX_PAYLOAD_BYTES = 1024 * 1024;
-    /** Counting a queue of very many partitions takes long. The pause until the next count is so many times as long. */
+    /** Counting many queues takes long. The pause until the next count is so many times as long. */
     private static final int PAUSES_IN_USE = 5;
     private static final int PAUSES_UNUSED = 100;
 

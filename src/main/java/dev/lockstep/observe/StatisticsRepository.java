@@ -2,6 +2,7 @@ package dev.lockstep.observe;
 
 import dev.lockstep.browse.DelayedBrowseRepository;
 import dev.lockstep.group.Backlog;
+import dev.lockstep.group.Cohorts;
 import dev.lockstep.group.QueueHolds;
 import dev.lockstep.platform.database.Citus;
 import dev.lockstep.platform.database.Columns;
@@ -62,7 +63,7 @@ public class StatisticsRepository extends PipelineRepository {
      * On other partitions it counts from the end of the back-off too. {@code due} plus the queue's delay is never before the end of the
      * {@link QueueHolds}.
      */
-    private static final String GROUPS = Backlog.of("true") + QueueHolds.RELEASED + """
+    private static final String GROUPS = Cohorts.of("true").forAges() + Backlog.CONSUMED + QueueHolds.RELEASED + """
         , paused as materialized (
             select r.queue_id, r.name as consumer_group, z.partition_id, min(z.created_at) as since
             from lockstep.pause z
@@ -102,7 +103,7 @@ public class StatisticsRepository extends PipelineRepository {
             left join failed f on f.partition_id = b.partition_id and f.consumer_group = b.consumer_group
         ), summed as (
             select a.queue_id, a.consumer_group, sum(a.unsettled)::bigint as unsettled, sum(a.leased)::bigint as leased,
-                   sum(a.total_consumed)::bigint as settled, max(a.last_consumed_at) as settled_at,
+                   sum(a.open_messages)::bigint as open_messages,
                    min(array[a.oldest, a.partition_id]) filter (where a.waits) as first,
                    min(array[greatest(a.oldest, a.settled_at), a.partition_id])
                        filter (where a.waits and a.taken and not a.is_shared) as held,
@@ -114,7 +115,7 @@ public class StatisticsRepository extends PipelineRepository {
             from aged a
             group by a.queue_id, a.consumer_group
             union all
-            select u.queue_id, null, sum(u.unsettled)::bigint, 0, 0, null, min(array[u.oldest, u.id]) filter (where u.unsettled > 0), null,
+            select u.queue_id, null, sum(u.unsettled)::bigint, 0, 0, min(array[u.oldest, u.id]) filter (where u.unsettled > 0), null,
                    null, null, null, 0, null
             from (select p.queue_id, p.id, p.stored as unsettled, (extract(epoch from coalesce((
                              select m.created_at from lockstep.message m where m.partition_id = p.id and m.message_offset = p.log_start
@@ -123,15 +124,16 @@ public class StatisticsRepository extends PipelineRepository {
                   where p.queue_id not in (select queue_id from queue_group)) u
             group by u.queue_id
         )
-        select s.queue_id, s.consumer_group, s.unsettled, s.leased, coalesce(s.settled, 0) as settled, s.settled_at, r.message_filter,
-          s.retrying, v.removed, s.released,
+        select s.queue_id, s.consumer_group, s.unsettled, s.leased, coalesce(c.messages - s.open_messages, 0) as settled,
+               c.last_at as settled_at, r.message_filter, s.retrying, v.removed, s.released,
                s.first[1] as first_at, s.first[2] as first_id, f.name as first_name,
                s.due[1] as due_at, s.due[2] as due_id, w.name as due_name,
                s.held[1] as held_at, s.held[2] as held_id, h.name as held_name, e.error as held_error,
                -s.failing[2] as attempts, s.failing[3] as failing_at, s.failing[4] as failing_id, s.failing[5] as behind,
                g.name as failing_name, d.error as failing_error, coalesce(k.since, case when s.first is null then s.paused_at end) as paused_at
         from summed s
-        left join (select queue_id, sum(next_offset + incoming - stored)::bigint as removed from part group by queue_id) v
+        left join consumed c on c.queue_id = s.queue_id and c.consumer_group = s.consumer_group
+        left join (select queue_id, sum(pushed + incoming - stored)::bigint as removed from part group by queue_id) v
             on v.queue_id = s.queue_id
         left join lockstep.consumer_group r on r.queue_id = s.queue_id and r.name = s.consumer_group
         left join part f on f.id = s.first[2]

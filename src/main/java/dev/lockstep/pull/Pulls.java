@@ -1,5 +1,6 @@
 package dev.lockstep.pull;
 
+import dev.lockstep.backlog.UnfinishedPartitions;
 import dev.lockstep.claim.Candidate;
 import dev.lockstep.claim.Delivery;
 import dev.lockstep.claim.PopRequest;
@@ -49,6 +50,8 @@ public class Pulls {
 
     @Inject
     private PeekRepository peeks;
+    @Inject
+    private UnfinishedPartitions unfinished;
 
     @Inject
     private LeaseRepository leaseRows;
@@ -103,8 +106,12 @@ public class Pulls {
         });
     }
 
+    /** Selectors keep asking what is deliverable, so they skip the finished partitions of a large queue. A browser looks at all. */
     public List<Peek.Found> peek(Caller caller, Peek page) {
-        return transactions.call(() -> peeks.read(caller.tenant(), page));
+        Optional<List<Long>> known = page.deliverable() && !page.isOfDefault() ? unfinished.ofDefaultGroup(caller.tenant(), page.queue())
+            : Optional.empty();
+        return transactions.call(() -> known.map(ids -> peeks.read(caller.tenant(), page, ids))
+            .orElseGet(() -> peeks.read(caller.tenant(), page)));
     }
 
     /** Leases the first of these messages that can be delivered to a consumer without a group. */

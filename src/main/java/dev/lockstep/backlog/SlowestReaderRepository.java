@@ -1,10 +1,14 @@
-package dev.lockstep.group;
+package dev.lockstep.backlog;
 
-import dev.lockstep.append.FullQueues;
+import dev.lockstep.group.Backlog;
+import dev.lockstep.group.Cohorts;
+import dev.lockstep.platform.database.Conditions;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.SqlArray;
+import dev.lockstep.queue.BacklogBound;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
@@ -12,8 +16,16 @@ import org.jspecify.annotations.NullMarked;
 /** Counts for {@code maxBacklog}. Consumers without a group are a reader like any other. */
 @NullMarked
 @ApplicationScoped
-public class SlowestReaderRepository extends PipelineRepository implements FullQueues.Readers {
-    private static final String LARGEST = Backlog.of(Backlog.OF_QUEUE) + """
+public class SlowestReaderRepository extends PipelineRepository {
+    /** A count reads all partitions, and all open messages. */
+    private static final String IS_LARGE = """
+        select %s or exists (
+            select from lockstep.open_message
+            where partition_id = (select id from lockstep.partition where queue_id = q.id and name = 'Default' limit 1)
+            order by consumer_group, message_offset offset 10000) as is_large
+        from lockstep.queue q where q.id = ?""".formatted(UnfinishedRepository.HAS_MANY_PARTITIONS);
+
+    private static final String LARGEST = """
 
         select coalesce((select sum(unsettled) from backlog group by consumer_group order by 1 desc limit 1),
                         (select sum(stored) from part), 0)::bigint as messages,
@@ -21,16 +33,16 @@ public class SlowestReaderRepository extends PipelineRepository implements FullQ
 
     private static final String IS_LIVE = "coalesce(m.expires_at > statement_timestamp(), true)";
 
-    /** The first message of each partition that has not expired. The search goes on where the last one ended. */
+    /** The first message of each long partition that has not expired. The search goes on where the last one ended. */
     private static final String FIRST_LIVE = """
         select p.id, coalesce((select m.message_offset from lockstep.message m
             where m.partition_id = p.id and m.message_offset >= greatest(p.log_start, w.first) and %s
             order by m.message_offset limit 1), p.next_offset) as first
         from lockstep.partition p left join unnest(?, ?) as w (id, first) on w.id = p.id
-        where p.queue_id = ? and p.expiring_end > p.log_start""".formatted(IS_LIVE);
+        where p.queue_id = ? and p.expiring_end > p.log_start + 100""".formatted(IS_LIVE);
 
     /** The same as {@link #LARGEST} without expired messages. It reads the others, up to a limit for each reader and partition. */
-    private static final String LARGEST_LIVE = Backlog.of(Backlog.OF_QUEUE) + """
+    private static final String LARGEST_LIVE = """
 
         select coalesce(max(messages), 0)::bigint as messages
         from (select sum(case when p.expiring_end <= r.next_read then r.unsettled else least(r.unsettled, (select count(*) from (
@@ -51,7 +63,8 @@ public class SlowestReaderRepository extends PipelineRepository implements FullQ
                     union all
                     select null, id, log_start, stored from part where not exists (select from backlog)) r
               join part p on p.id = r.partition_id
-              left join lockstep.cursor c on c.partition_id = p.id and c.consumer_group = r.consumer_group
+              left join lateral (select * from lockstep.cursor where partition_id = p.id and consumer_group = r.consumer_group limit 1) c
+                  on true
               left join unnest(?, ?) as w (id, first) on w.id = p.id
               group by r.consumer_group) readers""".formatted(IS_LIVE);
 
@@ -61,23 +74,38 @@ public class SlowestReaderRepository extends PipelineRepository implements FullQ
     /** For queues that are full but for expired messages: the offset before which all have expired, by partition. */
     private final Map<Long, Map<Long, Long>> firstLive = new ConcurrentHashMap<>();
 
-    @Override
-    public long largestBacklog(long queueId, long bound) {
-        Largest largest = select(LARGEST, row -> new Largest(row.getLong("messages"), row.getBoolean("may_expire")), queueId).list().get(0);
-        if (largest.messages() < bound || !largest.mayExpire()) {
-            firstLive.remove(queueId);
-            return largest.messages();
-        }
-        Map<Long, Long> first = findFirstLive(queueId);
-        return select(LARGEST_LIVE, row -> row.getLong("messages"), queueId, bound, SqlArray.bigints(first.keySet()),
-            SqlArray.bigints(first.values())).list().get(0);
+    boolean isLarge(long queueId) {
+        return select(IS_LARGE, row -> row.getBoolean("is_large"), queueId).first().orElse(false);
     }
 
-    private Map<Long, Long> findFirstLive(long queueId) {
+    long largestBacklog(BacklogBound bound) {
+        return largestBacklog(bound, new Conditions());
+    }
+
+    /** Counts only in these partitions. */
+    long largestBacklog(BacklogBound bound, List<Long> partitionIds) {
+        return largestBacklog(bound, new Conditions().and(UnfinishedRepository.AMONG, SqlArray.bigints(partitionIds)));
+    }
+
+    private long largestBacklog(BacklogBound bound, Conditions among) {
+        Cohorts cohorts = Cohorts.of(Backlog.OF_QUEUE).among("true" + among.sql());
+        Largest largest = search(cohorts.forSums() + LARGEST, row -> new Largest(row.getLong("messages"), row.getBoolean("may_expire")),
+            among.between(List.of(bound.queueId()))).list().get(0);
+        if (largest.messages() < bound.most() || !largest.mayExpire()) {
+            firstLive.remove(bound.queueId());
+            return largest.messages();
+        }
+        Map<Long, Long> first = findFirstLive(bound.queueId(), among);
+        return select(cohorts.splitting("h.is_awaited and h.may_expire").forSums() + LARGEST_LIVE, row -> row.getLong("messages"),
+            among.between(List.of(bound.queueId()), bound.most(), SqlArray.bigints(first.keySet()), SqlArray.bigints(first.values())))
+            .list().get(0);
+    }
+
+    private Map<Long, Long> findFirstLive(long queueId, Conditions among) {
         Map<Long, Long> known = firstLive.getOrDefault(queueId, Map.of());
         Map<Long, Long> found = new HashMap<>();
-        select(FIRST_LIVE, row -> found.put(row.getLong("id"), row.getLong("first")), SqlArray.bigints(known.keySet()),
-            SqlArray.bigints(known.values()), queueId);
+        select(FIRST_LIVE + among.sql(), row -> found.put(row.getLong("id"), row.getLong("first")),
+            among.between(List.of(SqlArray.bigints(known.keySet()), SqlArray.bigints(known.values()), queueId)));
         firstLive.put(queueId, found);
         return found;
     }
