@@ -210,6 +210,12 @@ public final class ServerProcess implements AutoCloseable {
         return withApiDocument();
     }
 
+    /** Sets the size of the heap, such as {@code 256m}. */
+    public ServerProcess withHeap(String size) {
+        javaOptions.replaceAll(option -> option.matches("-Xm[sx].*") ? option.substring(0, 4) + size : option);
+        return this;
+    }
+
     /** Serves {@code /openapi}. */
     public ServerProcess withApiDocument() {
         javaOptions.remove(NO_API_DOCUMENT);
