@@ -58,6 +58,7 @@ final class Scenarios {
         all.add(new ClosedLoop("many-partitions", false, 8, new ManyPartitionsComparison(8)));
         all.add(new GrowthScenario("old-snapshot", "no snapshot", Growths::snapshot));
         all.add(new GrowthScenario("stored", "few stored", Growths::stored));
+        all.add(new OldQueueScenario("old-queue"));
         // last, because their trigger stays
         all.add(new ClosedLoop("lanes-push", false, CLIENTS_OF_LANES, new LanesComparison(new PushComparison("lanes-push", 1, CLIENTS_OF_LANES))));
         all.add(new ClosedLoop("lanes-step", false, CLIENTS_OF_LANES, new LanesComparison(new StepComparison("lanes-step", 1, false, false, 7))));
