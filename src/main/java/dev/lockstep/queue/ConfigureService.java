@@ -9,13 +9,12 @@ import dev.lockstep.platform.security.PayloadCipher;
 import dev.lockstep.platform.upgrade.OlderFormat;
 import dev.lockstep.platform.upgrade.OlderNodes;
 import dev.lockstep.platform.wake.AfterCommit;
-import dev.lockstep.platform.wake.PartitionsReady;
+import dev.lockstep.platform.wake.ReadyPartitions;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -99,8 +98,9 @@ public class ConfigureService {
             request.labelAfter(queue.task(), request.task()), after);
         OptionWarnings.ofResets(request.options().keySet(), before, after);
         if (after.deliversEarlierThan(before)) {
-            afterCommit.fire(List.of(
-                new PartitionsReady(queue.tenant(), queue.name(), queue.id(), null, queues.partitionsWithMessages(queue.id()))));
+            ReadyPartitions ready = new ReadyPartitions(queue.tenant());
+            queues.partitionsWithMessages(queue.id()).forEach(id -> ready.add(queue.id(), queue.name(), null, id));
+            afterCommit.fire(ready.events());
         }
         if (after.delayedProcessing() != before.delayedProcessing()) {
             delayChanged.fire(new ProcessingDelayChanged(queue.id(), after.delayedProcessing()));

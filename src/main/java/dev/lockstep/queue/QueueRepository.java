@@ -3,6 +3,7 @@ package dev.lockstep.queue;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.SqlArray;
+import dev.lockstep.platform.wake.ReadyPartitions;
 import dev.lockstep.step.Push;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -18,8 +19,6 @@ import java.util.stream.Stream;
 /** Finds, locks, creates and deletes queues. What a caller changes in a {@link Queue} is written at the commit. */
 @ApplicationScoped
 public class QueueRepository extends PipelineRepository {
-    private static final int MAX_REPORTED_PARTITIONS = 10_000;
-
     /** The column defaults apply. A concurrent call that creates the same queue waits for this one. */
     private static final String CREATE = """
         insert into lockstep.queue (tenant, name, namespace, task) values (?, ?, '', '') on conflict (tenant, name) do nothing""";
@@ -69,10 +68,10 @@ public class QueueRepository extends PipelineRepository {
         entities.createQuery("delete from Queue q where q.id = :id").setParameter("id", queueId).executeUpdate();
     }
 
-    /** Up to {@value #MAX_REPORTED_PARTITIONS} partitions of the queue that have messages. */
+    /** Partitions of the queue that have messages, up to one more than events name. */
     List<Long> partitionsWithMessages(long queueId) {
         return entities.createQuery("select p.id from Partition p where p.queueId = :queue and p.nextOffset > p.logStart", Long.class)
-            .setParameter("queue", queueId).setMaxResults(MAX_REPORTED_PARTITIONS).getResultList();
+            .setParameter("queue", queueId).setMaxResults(ReadyPartitions.MAX_NAMED + 1).getResultList();
     }
 
     /** Whether the queue exists, and has {@code ordered: false}. */

@@ -26,6 +26,8 @@ final class KnownPartitions {
     /** A partition that is delayed for longer is looked at once a day. */
     private static final Duration MAX_DELAY = Duration.ofDays(1);
 
+    /** Longer than a pop looks at a partition, which is idle meanwhile. */
+    private static final Duration KEEP_IDLE = Duration.ofMinutes(1);
     private static final Set<State> READY_OR_HELD_BACK = EnumSet.of(State.READY, State.PAUSED, State.LIMITED);
 
     /** Which partitions are paused for a group, as this node knows it. */
@@ -44,6 +46,7 @@ final class KnownPartitions {
     private final Map<Long, Partition> all = new HashMap<>();
     private final TreeSet<Partition> ready = new TreeSet<>(RoundRobin.BY_TURN);
     private final TreeSet<Partition> later = new TreeSet<>(BY_DUE_TIME);
+    private boolean hasDroppedPaused;
 
     /** @param max if there are more, some are dropped, and the refill brings them again */
     KnownPartitions(String group, Paused paused, int max, Refill refill, LimitGates gates) {
@@ -82,6 +85,7 @@ final class KnownPartitions {
         if (all.size() < max) {
             return;
         }
+        hasDroppedPaused |= all.values().stream().anyMatch(partition -> partition.state == State.PAUSED);
         all.values().removeIf(partition -> partition.state == State.IDLE || partition.state == State.PAUSED);
         int most = max - max / 4;
         while (all.size() > most && !later.isEmpty()) {
@@ -92,6 +96,26 @@ final class KnownPartitions {
             all.remove(ready.pollLast().id);
             refill.repeat();
         }
+    }
+
+    /** Forgets the partitions that have been idle for a while, and those of queues that the refill no longer knows. */
+    void forgetFinished(long now) {
+        for (Partition partition : all.values().stream().filter(one -> isFinished(one, now)).toList()) {
+            move(partition, State.IDLE);
+            all.remove(partition.id);
+        }
+    }
+
+    private boolean isFinished(Partition partition, long now) {
+        if (partition.state == State.HELD || partition.state == State.HELD_AND_READY || now - partition.movedAt < KEEP_IDLE.toNanos()) {
+            return false;
+        }
+        // a queue has one shared partition at most, and its pops would take turns until they had learnt that again
+        return partition.state == State.IDLE && !partition.shared || partition.queueId != 0 && refill.priority(partition.queueId) == null;
+    }
+
+    boolean isEmpty() {
+        return all.isEmpty();
     }
 
     int ready() {
@@ -184,6 +208,10 @@ final class KnownPartitions {
 
     /** Pauses have begun or ended. */
     void reconsider() {
+        if (hasDroppedPaused) {
+            hasDroppedPaused = false;
+            refill.repeat();
+        }
         all.values().stream().filter(partition -> READY_OR_HELD_BACK.contains(partition.state)).toList()
             .forEach(partition -> move(partition, State.READY));
     }
@@ -232,6 +260,7 @@ final class KnownPartitions {
             case IDLE, HELD, HELD_AND_READY, PAUSED -> { }
         }
         partition.state = state;
+        partition.movedAt = Uptime.now();
         switch (state) {
             case READY -> ready.add(partition);
             case LATER -> later.add(partition);

@@ -173,6 +173,18 @@ public final class ReadinessIndex {
         partitions.addDue(usedAt);
     }
 
+    /** Forgets finished partitions, and those of a deleted queue or group. @param now by {@link Uptime} */
+    synchronized void forgetFinished(long now) {
+        if (refill.lacksGroup()) {
+            refill.forgetQueues(null);
+        }
+        partitions.forgetFinished(now);
+    }
+
+    synchronized boolean knowsPartitions() {
+        return !partitions.isEmpty();
+    }
+
     /** Pauses have begun or ended. */
     public synchronized void reconsider() {
         partitions.reconsider();

@@ -6,6 +6,7 @@ import dev.lockstep.group.GroupRepository;
 import dev.lockstep.group.GrouplessRepository;
 import dev.lockstep.group.Registration;
 import dev.lockstep.group.SubscriptionMode;
+import dev.lockstep.limit.Uptime;
 import dev.lockstep.pause.Pauses;
 import dev.lockstep.platform.contention.LockWait;
 import dev.lockstep.platform.database.DatabaseException;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -34,6 +36,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 
 /** The readiness indexes of this node, and their refills from the database. */
 @ApplicationScoped
@@ -44,6 +47,7 @@ public class ReadinessIndexes implements PeriodicJob {
     /** An index that no pop has used for so long is refilled when the next pop comes. */
     private static final long ACTIVE_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long FORGET_EVERY_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long TIDY_EVERY_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final Duration MIN_PAUSE = Duration.ofMillis(50);
     /** While no index is in use. The next pop ends the pause. */
     private static final Duration IDLE_PAUSE = Duration.ofSeconds(5);
@@ -77,6 +81,8 @@ public class ReadinessIndexes implements PeriodicJob {
     private volatile Duration pause = MIN_PAUSE;
     private volatile boolean inUse;
     private volatile Run latest;
+    private final PatrolPace patrols = new PatrolPace();
+    private long tidiedAt = System.nanoTime();
     private long forgottenAt = System.nanoTime();
 
     /** The index for pops of a group. */
@@ -227,6 +233,42 @@ public class ReadinessIndexes implements PeriodicJob {
             forgottenAt = start;
             forgetIdle();
         }
+        if (start - tidiedAt >= TIDY_EVERY_NANOS) {
+            tidiedAt = start;
+            tidy();
+        }
+        patrol();
+    }
+
+    /** Indexes that nobody uses take a step first, which shows whether another node has deleted their queue or group. */
+    private void tidy() {
+        takeDue(index -> index.isIdle(TIDY_EVERY_NANOS) && index.knowsPartitions());
+        all().forEach(index -> index.forgetFinished(Uptime.now()));
+    }
+
+    private void patrol() {
+        long began = Uptime.now();
+        if (patrols.isDue(began) && takeDue(index -> index.refill().isPatrolling())) {
+            patrols.noteStep(began, Uptime.now());
+        }
+    }
+
+    /** Takes the next step of such indexes, all by one statement, and returns whether any was due. Chance picks among too many. */
+    private boolean takeDue(Predicate<ReadinessIndex> isWanted) {
+        List<ReadinessIndex> wanted = all();
+        wanted.removeIf(isWanted.negate());
+        Collections.shuffle(wanted);
+        List<Step> due = new ArrayList<>();
+        for (ReadinessIndex index : wanted) {
+            Step step = new Step(index, index.firstWaiting().map(WaitingPop::request).orElse(null));
+            if (due.size() < QUEUES_PER_PAGE && index.refill().isDue(false) && index.refill().begin() == null) {
+                due.add(step);
+            }
+        }
+        if (!due.isEmpty()) {
+            take(due);
+        }
+        return !due.isEmpty();
     }
 
     /** Takes the next steps, all by one statement. Returns whether one of the indexes has not read all of its queues yet. */
@@ -237,7 +279,8 @@ public class ReadinessIndexes implements PeriodicJob {
             PopRequest registering = index.firstWaiting().map(WaitingPop::request).orElse(null);
             boolean isActive = registering != null || !index.isIdle(ACTIVE_NANOS);
             inUse |= isActive;
-            if (due.size() < QUEUES_PER_PAGE && isActive && index.refill().isDue(registering != null) && index.refill().begin() == null) {
+            if (due.size() < QUEUES_PER_PAGE && isActive && !index.refill().isPatrolling()
+                && index.refill().isDue(registering != null) && index.refill().begin() == null) {
                 due.add(new Step(index, registering));
             }
         }

@@ -25,6 +25,9 @@ import java.util.function.LongSupplier;
  * <p>Passes take at most a twentieth of the time. So the larger the queue, the longer it takes to find such partitions. The faster
  * of the last two passes counts: one slow statement must not postpone the next pass of a small queue. A slow database must not postpone it
  * either, because it may recover at any moment. So a pause exceeds a second only if the work of reading the partitions justifies that.
+ *
+ * <p>Once a pass has met many finished partitions, the following ones are <em>patrols</em>: no pop takes part in them, and the node reads
+ * their pages at its own slow pace. That ends as soon as the index is known to lack something.
  */
 public final class Refill {
     private static final int PAUSE_FACTOR = 20;
@@ -33,6 +36,9 @@ public final class Refill {
     /** Caps the reading time that counts for one partition. A healthy database needs far less, so any excess has another cause. */
     private static final long MAX_NANOS_PER_PARTITION = TimeUnit.MICROSECONDS.toNanos(200);
     private static final long PASS_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
+
+    /** More finished partitions than these are left to patrols. */
+    private static final int MANY_FINISHED = 4096;
 
     private final PopTarget target;
     private final String group;
@@ -49,6 +55,12 @@ public final class Refill {
     /** Until when the group is known to have been registered. Null if it is not known ever to have been. */
     private Instant registeredUntil;
     private boolean complete;
+    /** Whether the index lacks partitions that only a new pass is sure to find. */
+    private boolean isPassOwed;
+    /** Whether the pass that is under way looks for partitions that the index is known to lack. */
+    private boolean isSearching;
+    private long finished;
+    private long finishedInLastPass;
     private long beganAt;
     private long tookNanos;
     private Effort effort = Effort.NONE;
@@ -100,14 +112,15 @@ public final class Refill {
 
     /** Whether a pop needs the next step before it can say what is ready. @param isEmpty whether nothing is known to be ready */
     synchronized boolean isNeeded(boolean isEmpty) {
-        return !listed || !registered || isEmpty && (!unread.isEmpty() || clock.getAsLong() >= pauseEndsAt);
+        return !listed || !registered || isEmpty && !isPatrolling() && (isPassOwed || !unread.isEmpty() || clock.getAsLong() >= pauseEndsAt);
     }
 
     /** Whether the next step is due though no pop needs it. @param waits whether pops wait */
     synchronized boolean isDue(boolean waits) {
         long now = clock.getAsLong();
         return step == null && (listed || waits)
-            && (!listed || !registered && waits || !unread.isEmpty() || now >= pauseEndsAt && now - beganAt >= PASS_INTERVAL_NANOS);
+            && (!listed || !registered && waits || !unread.isEmpty()
+                || (isPassOwed || isPatrolling() || now >= pauseEndsAt) && now - beganAt >= PASS_INTERVAL_NANOS);
     }
 
     /** Whether the index has never read all of its queues. */
@@ -115,9 +128,19 @@ public final class Refill {
         return !complete;
     }
 
-    /** The next pass is due at once, because the index had to drop partitions. */
+    /** Whether the next step only looks for what no event has reported, among many finished partitions. */
+    synchronized boolean isPatrolling() {
+        return complete && listed && registered && !isPassOwed && !isSearching && finishedInLastPass > MANY_FINISHED;
+    }
+
+    /** Whether the queues were listed, and the group is missing on one of them. */
+    synchronized boolean lacksGroup() {
+        return listed && !registered;
+    }
+
+    /** The next pass is due at once, because the index had to drop partitions, or an event could not name all. */
     synchronized void repeat() {
-        pauseEndsAt = 0;
+        isPassOwed = true;
     }
 
     /** Returns null if the caller is to take the next step, and call {@link #end}. Otherwise the result is done when another thread has. */
@@ -138,6 +161,8 @@ public final class Refill {
             tookNanos += nanos;
             if (listed && unread.isEmpty()) {
                 complete = true;
+                isSearching = false;
+                finishedInLastPass = finished;
                 long pause = pauseForPass();
                 pauseEndsAt = clock.getAsLong() + Math.max(MIN_PAUSE_NANOS, Math.min(lastPauseNanos, pause));
                 lastPauseNanos = pause;
@@ -160,7 +185,8 @@ public final class Refill {
 
     /** Whether the queues have to be listed before more partitions are read. @param registers whether that also registers the group */
     synchronized boolean mustList(boolean registers) {
-        return !listed || registers && !registered || unread.isEmpty() && (target.isDiscovery() || queues.isEmpty());
+        return !listed || registers && !registered || unread.isEmpty() && (target.isDiscovery() || queues.isEmpty())
+            || target.isDiscovery() && isPatrolling();
     }
 
     /** To be passed to {@link #list}: tells it whether anything has changed in between. */
@@ -179,7 +205,10 @@ public final class Refill {
             beginPass(found);
         } else {
             found.stream().filter(queue -> !queues.containsKey(queue.id())).forEach(this::addUnread);
+            // a group that is registered again may start elsewhere
+            isPassOwed |= complete && !registered;
         }
+        isSearching |= !registered || found.stream().anyMatch(queue -> !queues.containsKey(queue.id()));
         queues.clear();
         found.forEach(queue -> queues.put(queue.id(), queue));
         otherQueues.removeAll(queues.keySet());
@@ -190,6 +219,9 @@ public final class Refill {
 
     private void beginPass(Collection<Queue> all) {
         beganAt = clock.getAsLong();
+        isSearching = isPassOwed;
+        isPassOwed = false;
+        finished = 0;
         tookNanos = 0;
         effort = Effort.NONE;
         all.forEach(this::addUnread);
@@ -219,6 +251,7 @@ public final class Refill {
             return;
         }
         effort = effort.plus(page.effort());
+        finished += page.effort().partitions() - page.found().size();
         if (page.isLast() || target.isPinned()) {
             unread.remove(section.queueId());
         } else {

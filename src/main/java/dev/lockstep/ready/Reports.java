@@ -10,6 +10,7 @@ import dev.lockstep.claim.Sharing;
 import dev.lockstep.limit.Limits;
 import dev.lockstep.limit.Uptime;
 import dev.lockstep.platform.wake.PartitionsReady;
+import dev.lockstep.platform.wake.ReadyPartitions;
 import dev.lockstep.platform.wake.RemotePartitionsReady;
 import dev.lockstep.ready.ReadinessRepository.Found;
 import dev.lockstep.ready.ReadinessRepository.Page;
@@ -99,7 +100,9 @@ final class Reports {
 
     private void addAll(long queueId, List<Long> partitionIds, long priority) {
         for (long id : partitionIds) {
-            if (pinnedTo == null || pinnedTo == id) {
+            if (id == ReadyPartitions.OTHERS) {
+                refill.repeat();
+            } else if (pinnedTo == null || pinnedTo == id) {
                 Partition partition = partitions.get(id);
                 partition.queueId = queueId;
                 partitions.prioritize(partition, priority);

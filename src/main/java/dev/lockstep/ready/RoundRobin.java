@@ -1,6 +1,7 @@
 package dev.lockstep.ready;
 
 import dev.lockstep.limit.Limits;
+import dev.lockstep.limit.Uptime;
 import java.util.Comparator;
 import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
@@ -51,6 +52,8 @@ final class RoundRobin {
         long servedAt;
         boolean served;
         long dueAt;
+        /** When its state was set last. */
+        long movedAt = Uptime.now();
 
         Partition(long id, long servedAt) {
             this.id = id;

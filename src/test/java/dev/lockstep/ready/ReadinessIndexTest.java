@@ -24,6 +24,7 @@ import dev.lockstep.limit.Limits;
 import dev.lockstep.limit.Uptime;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.wake.PartitionsReady;
+import dev.lockstep.platform.wake.ReadyPartitions;
 import dev.lockstep.platform.wake.RemotePartitionsReady;
 import dev.lockstep.ready.ReadinessIndex.Selection;
 import dev.lockstep.ready.ReadinessRepository.Effort;
@@ -82,6 +83,64 @@ class ReadinessIndexTest {
 
     private static PartitionsReady event(long queueId, String group, Long... partitionIds) {
         return new PartitionsReady(TENANT, "q", queueId, group, List.of(partitionIds));
+    }
+
+    // -- forgetting ------------------------------------------------------------------------------------------
+
+    private List<Long> knownAfter(int seconds) {
+        index.forgetFinished(Uptime.now() + Duration.ofSeconds(seconds).toNanos());
+        return index.deliverable(LongStream.rangeClosed(1, 4).boxed());
+    }
+
+    /** Partition 1 is held, 2 is finished, 3 is delayed and 4 is ready. */
+    private void fillWithEachState() {
+        index.add(event(QUEUE, null, 1L, 2L, 3L, 4L));
+        index.hold();
+        index.take(2);
+        index.addLater(3, LONG);
+    }
+
+    @Test
+    void forgetsAFinishedPartitionAfterAMinute() {
+        fillWithEachState();
+        assertEquals(List.of(1L, 2L, 3L, 4L), knownAfter(30));
+        assertEquals(List.of(1L, 3L, 4L), knownAfter(60));
+        index.add(event(QUEUE, null, 2L));
+        assertEquals(Set.of(2L, 4L), Set.copyOf(takeAll()));
+    }
+
+    @Test
+    void forgetsADeletedQueueButNotANewOneOfItsName() {
+        fillWithEachState();
+        index.add(event(QUEUE + 1, null, 5L));
+        listed(index, new Queue(QUEUE + 1, "q", 0, true, NOW, false, false));
+        assertEquals(List.of(1L), knownAfter(60));
+        assertEquals(List.of(5L), takeAll());
+    }
+
+    @Test
+    void forgetsADeletedGroup() {
+        fillWithEachState();
+        index.refill().forgetRegistration();
+        assertEquals(List.of(1L), knownAfter(60));
+        assertTrue(index.refill().isNeeded(false));
+    }
+
+    @Test
+    void readsTheQueueAgainIfAnEventCannotNameAllPartitions() {
+        Refill refill = index.refill();
+        refill.begin();
+        refill.read(refill.next(1).get(0), new Page(true, NOW, "z", true, List.of(), new Effort(1_000_000, 0)));
+        refill.end(0, null);
+        ReadyPartitions ready = new ReadyPartitions(TENANT);
+        LongStream.rangeClosed(1, ReadyPartitions.MAX_NAMED).forEach(id -> ready.add(QUEUE, "q", G, id));
+        ready.events().forEach(index::add);
+        assertFalse(refill.isNeeded(true));
+
+        ready.add(QUEUE, "q", G, 20_000);
+        ready.events().forEach(index::add);
+        assertEquals(ReadyPartitions.MAX_NAMED, index.ready());
+        assertTrue(refill.isNeeded(true));
     }
 
     // -- pauses ----------------------------------------------------------------------------------------------

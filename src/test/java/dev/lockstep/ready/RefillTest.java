@@ -11,11 +11,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.claim.PopTarget;
 import dev.lockstep.ready.ReadinessRepository.Effort;
+import dev.lockstep.ready.ReadinessRepository.Found;
 import dev.lockstep.ready.ReadinessRepository.Page;
 import dev.lockstep.ready.ReadinessRepository.Queue;
 import dev.lockstep.ready.ReadinessRepository.Section;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -96,15 +98,62 @@ class RefillTest {
         list(A);
         for (int passes = 0; passes < 3; passes++) {
             assertNull(refill.begin());
+            List<Found> found = Collections.nCopies((int) partitions / 2, new Found(1, Duration.ofHours(1), null, false, false, 0));
             Effort half = new Effort(partitions / 2, Duration.ofMillis(readingMillis).toNanos() / 2);
-            refill.read(refill.next(1).get(0), new Page(true, NOW, "m", false, List.of(), half));
-            refill.read(refill.next(1).get(0), new Page(true, NOW, "z", true, List.of(), half));
+            refill.read(refill.next(1).get(0), new Page(true, NOW, "m", false, found, half));
+            refill.read(refill.next(1).get(0), new Page(true, NOW, "z", true, found, half));
             refill.end(Duration.ofMillis(passMillis).toNanos(), null);
         }
         now += Duration.ofMillis(pauseMillis).toNanos() - 1;
         assertFalse(refill.isNeeded(true), situation);
         now++;
         assertTrue(refill.isNeeded(true), situation);
+    }
+
+    private void readFinished(long partitions, boolean isLast) {
+        assertNull(refill.begin());
+        refill.read(refill.next(1).get(0), new Page(true, NOW, "m", isLast, List.of(), new Effort(partitions, SECOND)));
+        refill.end(SECOND, null);
+        now += HOUR;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4096, true", "4097, false"})
+    void leavesManyFinishedPartitionsToPatrols(long finished, boolean popsRead) {
+        list(A);
+        readFinished(finished, true);
+        assertEquals(popsRead, refill.isNeeded(true));
+        assertTrue(refill.isDue(false));
+        readFinished(1, false);
+        assertEquals(popsRead, refill.isNeeded(true));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void popsReadAWholePassIfTheIndexLacksSomethingDuringAPatrol(boolean isRegisteredAgain) {
+        list(A);
+        readFinished(5000, true);
+        readFinished(5000, false);
+        if (isRegisteredAgain) {
+            refill.forgetRegistration();
+            list(A);
+        } else {
+            refill.repeat();
+        }
+        for (boolean isLast : List.of(true, false, true)) {
+            assertTrue(refill.isNeeded(true));
+            readFinished(5000, isLast);
+        }
+        assertFalse(refill.isNeeded(true));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, 800", "25000, 5000"})
+    void patrolsPauseFortyTimesAsLongAsTheyReadUnlessTheDatabaseIsSlow(long stepMillis, long pauseMillis) {
+        PatrolPace pace = new PatrolPace();
+        pace.noteStep(now - Duration.ofMillis(stepMillis).toNanos(), now);
+        now += Duration.ofMillis(pauseMillis).toNanos();
+        assertEquals(List.of(false, true), List.of(pace.isDue(now - 1), pace.isDue(now)));
     }
 
     @Test
