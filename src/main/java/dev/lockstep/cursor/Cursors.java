@@ -18,6 +18,15 @@ public final class Cursors {
     /** The same with only its {@code place}. */
     public static final String PLACE = narrow();
 
+    /**
+     * The condition that the cursor {@code c} has no lease, retry or open message, and was not used for an hour, so that nobody repeats its
+     * last ack. A seek or a purge that leaves it in its place need not write it.
+     */
+    public static final String IS_AT_REST = """
+        (c.lease_id is null and c.scanned is null and c.not_before is null and c.retries_used = 0
+            and coalesce(c.attempt_offset, -1) <= c.committed
+            and coalesce(greatest(c.lease_acquired_at, c.last_consumed_at), 'epoch') < statement_timestamp() - interval '1 hour')""";
+
     private Cursors() {
     }
 

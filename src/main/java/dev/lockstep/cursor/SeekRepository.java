@@ -3,7 +3,6 @@ package dev.lockstep.cursor;
 import dev.lockstep.cursor.CursorWrites.NewCursor;
 import dev.lockstep.group.GroupCursors;
 import dev.lockstep.group.GroupCursors.QueuePartition;
-import dev.lockstep.group.GroupCursors.SeekCursors;
 import dev.lockstep.message.DeadMarkRepository;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.ConcurrentChangeException;
@@ -12,16 +11,22 @@ import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.step.Push;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -31,41 +36,49 @@ import org.jspecify.annotations.Nullable;
 public class SeekRepository extends PipelineRepository implements GroupCursors {
     private static final String KEEP_QUEUE = "select id from lockstep.queue where tenant = ? and name = ? for key share";
 
-    private static final String PARTITIONS_TO_SEEK = """
-        from (select ?::text as consumer_group) w cross join lockstep.queue q join lockstep.partition p on p.queue_id = q.id
-            where q.tenant = ? and q.name = ? and (?::text is null or p.name = ?)
-            order by p.id""";
+    private static final String PAGE = "(select ?::text as consumer_group, unnest(?::bigint[]) as partition_id) a";
 
-    private static final String LOCK_CURSORS = """
-        select c.partition_id
-        from (select p.id, w.consumer_group
-            %s) a
-        cross join lateral %s c""".formatted(PARTITIONS_TO_SEEK,
-        Newest.locked("lockstep.cursor", "partition_id, consumer_group", "a.id, a.consumer_group", "for no key update"));
+    private static final String LOCK_TO_MOVE = locking("for no key update");
 
-    /** Reads the partitions after the cursors are locked, so that no message settled in the meantime comes back. */
+    private static final String LOCK_TO_DELETE = locking("for update");
+
+    /** Where the cursors go. A partition without an end has its current one. Only one with messages on both sides needs a search. */
     private static final String TARGETS = """
-        select p.id, case when ?::timestamptz is null then p.next_offset
-                          else lockstep.first_offset_since(p.id, p.log_start, p.next_offset, ?::timestamptz) end - 1 as committed,
-            (select lockstep.first_offset_since(p.id, p.log_start, p.next_offset, g.start_at) from lockstep.consumer_group g
-             where g.queue_id = q.id and g.name = w.consumer_group and g.first_start_at is not null) as changed_start
-        """ + PARTITIONS_TO_SEEK;
+        select a.partition_id, t.committed, t.committed + 1 < p.next_offset as has_more, c.committed = t.committed and %s as stays,
+            (select lockstep.first_offset_since(a.partition_id, p.log_start, p.next_offset, g.start_at) from lockstep.consumer_group g
+             where c.place is null and g.queue_id = p.queue_id and g.name = a.consumer_group
+               and g.first_start_at is not null) as changed_start
+        from (select ?::text as consumer_group, ?::timestamptz as since, unnest(?::bigint[]) as partition_id,
+                  unnest(?::bigint[]) as log_end) a
+        cross join lateral %s p
+        left join lateral %s c on true
+        cross join lateral (
+            select case when a.since is null or p.last_created_at < a.since then greatest(p.log_start, coalesce(a.log_end, p.next_offset))
+                        when (select m.created_at from lockstep.message m
+                              where m.partition_id = a.partition_id and m.message_offset = p.log_start) >= a.since then p.log_start
+                        else lockstep.first_offset_since(a.partition_id, p.log_start, coalesce(a.log_end, p.next_offset), a.since)
+                   end - 1 as committed offset 0) t"""
+        .formatted(Cursors.IS_AT_REST, Newest.of("lockstep.partition", "id", "a.partition_id"), Cursors.NEWEST);
 
-    /** In the order of the partitions; waits until a transaction that holds a cursor has settled. */
-    private static final String LOCK_TO_DELETE = """
-        select c.partition_id, q.id as queue_id, q.name as queue
-        from lockstep.queue q
-        join lockstep.partition p on p.queue_id = q.id
-        join lockstep.cursor c on c.partition_id = p.id and c.consumer_group = ?
-        where q.tenant = ? and (?::text is null or q.name = ?)
-        order by c.partition_id
-        for update of c""";
+    private static final String QUEUES = """
+        select p.queue_id, (select q.name from lockstep.queue q where q.id = p.queue_id) as queue, array_agg(a.partition_id) as ids
+        from unnest(?) as a (partition_id) cross join lateral %s p
+        group by p.queue_id""".formatted(Newest.narrow("lockstep.partition", "id", "a.partition_id", "queue_id"));
 
     /** A second pass locks cursors out of order, so it gives up before PostgreSQL would look for a deadlock. */
     private static final Duration SECOND_PASS_WAIT = Duration.ofMillis(700);
 
-    /** @param isComplete false if consumers have created some of the missing cursors first, so that these have not moved */
-    private record Pass(SeekCursors cursors, boolean isComplete) {
+    private record Seek(String group, @Nullable Instant from, Consumer<Long> ready) {
+    }
+
+    /** @param stays whether the cursor is there already, and has nothing to reset */
+    private record Target(NewCursor to, boolean stays, boolean hasMore) {
+    }
+
+    /** In the order of the page; waits until a transaction that holds a cursor has settled. */
+    private static String locking(String lock) {
+        return "select c.partition_id from " + PAGE + " cross join lateral "
+            + Newest.locked("lockstep.cursor", Cursors.KEY, Cursors.WANTED, lock) + " c";
     }
 
     /**
@@ -73,22 +86,50 @@ public class SeekRepository extends PipelineRepository implements GroupCursors {
      * locks, and moves those cursors in a second pass.
      */
     @Override
-    public SeekCursors seek(UUID tenant, String group, String queue, @Nullable String partition, @Nullable Instant from) {
-        Pipeline locking = new Pipeline();
+    public int seek(UUID tenant, String group, String queue, @Nullable String partition, @Nullable Instant from,
+                    Consumer<QueuePartition> ready) {
+        long[] locked = lockToMove(tenant, group, queue, partition);
+
+        // the ends are read after the cursors are locked, so that no message settled in the meantime comes back
+        Pipeline listing = new Pipeline();
+        Rows<Long> queueId = listing.query(KEEP_QUEUE, row -> row.getLong("id"), tenant, queue);
+        Rows<PartitionPage> pages = PartitionPageRepository.list(listing, tenant, queue, partition);
+        run(listing);
+
+        Seek seek = new Seek(group, from, id -> ready.accept(new QueuePartition(queueId.first().orElse(0L), queue, id)));
+        List<List<Long>> contested = new ArrayList<>();
+        int partitions = 0;
+        for (PartitionPage page : pages.list()) {
+            List<Long> ids = page.ids();
+            contested.add(move(seek, ids, page.ends(), locked));
+            partitions += ids.size();
+        }
+        contested.stream().filter(ids -> !ids.isEmpty()).forEach(ids -> moveContested(seek, ids));
+        return partitions;
+    }
+
+    private long[] lockToMove(UUID tenant, String group, String queue, @Nullable String partition) {
+        Pipeline pipeline = new Pipeline();
         // in any other partition there is one row to wait for
         if (partition == null || partition.equals(Push.DEFAULT_PARTITION)) {
-            AckGateRepository.close(locking, tenant, queue, group);
+            AckGateRepository.close(pipeline, tenant, queue, group);
         }
-        Pass first = move(locking, tenant, group, queue, partition, from);
-        if (first.isComplete()) {
-            return first.cursors();
-        }
-        Pipeline again = new Pipeline();
-        again.waitAtMost(SECOND_PASS_WAIT);
+        Rows<PartitionPage> pages = PartitionPageRepository.list(pipeline, tenant, queue, partition);
+        run(pipeline);
+        return pages.list().stream().flatMapToLong(page -> Arrays.stream(lock(LOCK_TO_MOVE, group, page.ids()))).toArray();
+    }
+
+    /** Returns the partitions on which the group has a cursor, sorted. */
+    private long[] lock(String statement, String group, List<Long> partitionIds) {
+        return select(statement, row -> row.getLong("partition_id"), group, SqlArray.bigints(partitionIds)).list().stream()
+            .mapToLong(Long::longValue).sorted().toArray();
+    }
+
+    private void moveContested(Seek seek, List<Long> partitionIds) {
+        run(pipeline -> pipeline.waitAtMost(SECOND_PASS_WAIT));
         try {
-            Pass second = move(again, tenant, group, queue, partition, from);
-            if (second.isComplete()) {
-                return second.cursors();
+            if (move(seek, partitionIds, List.of(), lock(LOCK_TO_MOVE, seek.group(), partitionIds)).isEmpty()) {
+                return;
             }
         } catch (RuntimeException e) {
             if (!DatabaseFailure.isLockTimeout(e)) {
@@ -98,48 +139,72 @@ public class SeekRepository extends PipelineRepository implements GroupCursors {
         throw new ConcurrentChangeException("consumers have begun on partitions during the seek");
     }
 
-    private Pass move(Pipeline locking, UUID tenant, String group, String queue, @Nullable String partition, @Nullable Instant from) {
-        Map<CursorKey, Long> existing = new HashMap<>();
-        locking.query(LOCK_CURSORS, row -> existing.put(new CursorKey(row.getLong("partition_id"), group), -1L), group, tenant, queue,
-            partition, partition);
-        Rows<Long> queueId = locking.query(KEEP_QUEUE, row -> row.getLong("id"), tenant, queue);
-        Rows<NewCursor> targets = locking.query(TARGETS, row -> target(row, group), from, from, group, tenant, queue, partition, partition);
-        run(locking);
-        targets.list().forEach(target -> existing.replace(target.cursor(), target.committed()));
+    /** Moves the locked cursors of a page, and creates the others. Returns the partitions where a consumer has done that first. */
+    private List<Long> move(Seek seek, List<Long> partitionIds, List<Long> ends, long[] locked) {
+        List<Target> targets = select(TARGETS,
+            row -> new Target(target(row, seek.group()), row.getBoolean("stays"), row.getBoolean("has_more")),
+            seek.group(), seek.from(), SqlArray.bigints(partitionIds), SqlArray.bigints(ends)).list();
+
+        Map<CursorKey, Long> moved = new LinkedHashMap<>();
+        List<NewCursor> missing = new ArrayList<>();
+        for (Target target : targets) {
+            CursorKey cursor = target.to().cursor();
+            if (Arrays.binarySearch(locked, cursor.partitionId()) < 0) {
+                missing.add(target.to());
+            } else if (!target.stays()) {
+                moved.put(cursor, target.to().committed());
+            }
+            if (!target.stays() || target.hasMore()) {
+                seek.ready().accept(cursor.partitionId());
+            }
+        }
+
         Pipeline writing = new Pipeline();
-        OpenMessageWriteRepository.reset(writing, existing, false);
-        DeadMarkRepository.deleteAfter(writing, targets.list().stream().map(target -> target.cursor().at(target.committed())).toList());
-        List<NewCursor> missing = targets.list().stream().filter(target -> !existing.containsKey(target.cursor())).toList();
+        OpenMessageWriteRepository.reset(writing, moved, false);
+        DeadMarkRepository.deleteAfter(writing,
+            targets.stream().filter(Target::hasMore).map(target -> target.to().cursor().at(target.to().committed())).toList());
         Rows<Long> created = CursorWriteRepository.create(writing, missing);
         run(writing);
-        List<Long> partitionIds = targets.list().stream().map(target -> target.cursor().partitionId()).toList();
-        return new Pass(new SeekCursors(queueId.first().orElse(0L), partitionIds), created.list().size() == missing.size());
+
+        Set<Long> own = new HashSet<>(created.list());
+        return missing.stream().map(one -> one.cursor().partitionId()).filter(id -> !own.contains(id)).toList();
     }
 
     @Override
-    public List<QueuePartition> deleteCursors(UUID tenant, String group, @Nullable String queue) {
-        Pipeline locking = new Pipeline();
-        AckGateRepository.close(locking, tenant, queue, group);
-        Rows<QueuePartition> locked = locking.query(LOCK_TO_DELETE, SeekRepository::queuePartition, group, tenant, queue, queue);
-        run(locking);
-        List<CursorKey> cursors = locked.list().stream().map(one -> new CursorKey(one.partitionId(), group)).toList();
-        Pipeline writing = new Pipeline();
-        CursorWriteRepository.delete(writing, cursors);
-        DeadMarkRepository.deleteAfter(writing, cursors.stream().map(cursor -> cursor.at(-1)).toList());
-        run(writing);
-        return locked.list();
+    public int deleteCursors(UUID tenant, String group, @Nullable String queue, Consumer<QueuePartition> deleted) {
+        Pipeline listing = new Pipeline();
+        AckGateRepository.close(listing, tenant, queue, group);
+        Rows<PartitionPage> pages = PartitionPageRepository.list(listing, tenant, queue);
+        run(listing);
+
+        // all are locked first, because a deletion also locks open messages
+        List<long[]> locked = pages.list().stream().map(page -> lock(LOCK_TO_DELETE, group, page.ids())).toList();
+        locked.stream().filter(ids -> ids.length > 0).forEach(ids -> delete(group, Arrays.stream(ids).boxed().toList()).forEach(deleted));
+        return locked.stream().mapToInt(ids -> ids.length).sum();
+    }
+
+    private List<QueuePartition> delete(String group, List<Long> partitionIds) {
+        List<CursorKey> cursors = partitionIds.stream().map(id -> new CursorKey(id, group)).toList();
+        Pipeline pipeline = new Pipeline();
+        Rows<List<QueuePartition>> byQueue = pipeline.query(QUEUES, SeekRepository::queuePartitions, SqlArray.bigints(partitionIds));
+        CursorWriteRepository.delete(pipeline, cursors);
+        DeadMarkRepository.deleteAfter(pipeline, cursors.stream().map(cursor -> cursor.at(-1)).toList());
+        run(pipeline);
+        return byQueue.list().stream().flatMap(List::stream).toList();
     }
 
     /** A cursor without a start goes by the group's first one, so it needs its own if that was changed. */
     private static NewCursor target(ResultSet row, String group) throws SQLException {
-        CursorKey cursor = new CursorKey(row.getLong("id"), group);
+        CursorKey cursor = new CursorKey(row.getLong("partition_id"), group);
         long committed = row.getLong("committed");
         Long start = Columns.longOrNull(row, "changed_start");
         return start == null ? NewCursor.positioned(cursor, committed, null)
             : NewCursor.startingAt(cursor, Math.min(start, committed + 1), committed);
     }
 
-    private static QueuePartition queuePartition(ResultSet row) throws SQLException {
-        return new QueuePartition(row.getLong("queue_id"), row.getString("queue"), row.getLong("partition_id"));
+    private static List<QueuePartition> queuePartitions(ResultSet row) throws SQLException {
+        long queueId = row.getLong("queue_id");
+        String queue = row.getString("queue");
+        return Columns.longs(row, "ids").stream().map(id -> new QueuePartition(queueId, queue, id)).toList();
     }
 }

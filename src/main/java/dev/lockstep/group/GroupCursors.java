@@ -1,8 +1,8 @@
 package dev.lockstep.group;
 
 import java.time.Instant;
-import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -13,22 +13,21 @@ public interface GroupCursors {
     record QueuePartition(long queueId, String queue, long partitionId) {
     }
 
-    /** @param partitionIds empty if there is no such queue or partition */
-    record SeekCursors(long queueId, List<Long> partitionIds) {
-    }
-
     /**
      * Moves the group's cursors on a queue, ends their leases and retries, and creates missing ones.
      *
      * @param partition null for all partitions
      * @param from they stand before the first message created at or after it; null for the end
+     * @param ready is told of each partition where the group may get messages now
+     * @return how many partitions there are; 0 if there is no such queue or partition
      */
-    SeekCursors seek(UUID tenant, String group, String queue, @Nullable String partition, @Nullable Instant from);
+    int seek(UUID tenant, String group, String queue, @Nullable String partition, @Nullable Instant from, Consumer<QueuePartition> ready);
 
     /**
-     * Deletes the group's cursors and returns where they were.
+     * Deletes the group's cursors and returns their number.
      *
      * @param queue null for all queues of the tenant
+     * @param deleted is told where each cursor was
      */
-    List<QueuePartition> deleteCursors(UUID tenant, String group, @Nullable String queue);
+    int deleteCursors(UUID tenant, String group, @Nullable String queue, Consumer<QueuePartition> deleted);
 }

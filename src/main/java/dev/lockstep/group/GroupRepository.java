@@ -1,5 +1,6 @@
 package dev.lockstep.group;
 
+import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.group.GroupCursors.QueuePartition;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
@@ -7,6 +8,7 @@ import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.upgrade.OlderFormat;
 import dev.lockstep.platform.upgrade.OlderNodes;
+import dev.lockstep.platform.wake.ReadyPartitions;
 import dev.lockstep.queue.TenantLimitRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -18,9 +20,6 @@ import java.util.UUID;
 /** Registers and deletes groups, and moves their positions. */
 @ApplicationScoped
 public class GroupRepository extends PipelineRepository {
-    /** The most partitions that waiting pops are notified of after a change. They find the others by themselves. */
-    private static final int MAX_NOTIFIED = 10_000;
-
     /**
      * Registers groups that are new on existing queues. Locks the queues as their foreign key would, so that a queue that is being deleted
      * is skipped instead of causing an error. Sorted, because each row waits for a concurrent registration of the same group.
@@ -86,14 +85,15 @@ public class GroupRepository extends PipelineRepository {
             .setParameter("ids", registrations.stream().map(ConsumerGroup::queueId).toList()).getResultList();
     }
 
-    /** Some partitions with messages on which the group is registered and has no cursor. */
-    List<QueuePartition> unreadPartitions(UUID tenant, String group) {
+    /** Partitions with messages on which the group has no cursor, up to one more than events name. */
+    List<QueuePartition> unreadPartitions(long queueId, String group) {
         return entities.createQuery("""
             select q.id, q.name, p.id
-            from Queue q join ConsumerGroup g on g.key.queueId = q.id join Partition p on p.queueId = q.id
-            where q.tenant = :tenant and g.key.name = :name and p.nextOffset > p.logStart
+            from Queue q join Partition p on p.queueId = q.id
+            where q.id = :queue and p.nextOffset > p.logStart
               and not exists (select 1 from CursorKey k where k.partitionId = p.id and k.consumerGroup = :name)""", Object[].class)
-            .setParameter("tenant", tenant).setParameter("name", group).setMaxResults(MAX_NOTIFIED).getResultList().stream()
+            .setParameter("queue", queueId).setParameter("name", group).setMaxResults(ReadyPartitions.MAX_NAMED + 1)
+            .getResultList().stream()
             .map(row -> new QueuePartition((Long) row[0], (String) row[1], (Long) row[2])).toList();
     }
 }

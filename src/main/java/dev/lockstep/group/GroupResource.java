@@ -46,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -244,7 +245,7 @@ public class GroupResource {
         } catch (Refusal refusal) {
             return ErrorResponse.response(refusal.code(), new SeekRefused(false, refusal.getMessage(), refusal.code().wireName()));
         }
-        int partitions = transactions.retry(() -> service.seek(caller.get(), group, queue, partition, from));
+        int partitions = transactions.callLong(() -> service.seek(caller.get(), group, queue, partition, from));
         if (partitions == 0) {
             String error = partition == null ? "Queue not found or has no partitions" : "Partition not found";
             return ErrorResponse.response(ErrorCode.NOT_FOUND, new SeekNotFound(false, error, ErrorCode.NOT_FOUND.wireName(), group, queue, 0));
@@ -351,7 +352,7 @@ public class GroupResource {
     private GroupDeleted delete(String group, String queue, String deleteMetadata) {
         boolean withRegistrations = Booleans.parseWord(deleteMetadata)
             .orElseGet(() -> Booleans.read("deleteMetadata", deleteMetadata, true));
-        Deleted deleted = transactions.retry(() -> service.delete(caller.get(), group, queue, withRegistrations));
+        Deleted deleted = transactions.callLong(() -> service.delete(caller.get(), group, queue, withRegistrations));
         TreeSet<String> queues = new TreeSet<>(deleted.queues());
         if (queue != null) {
             queues.add(queue);

@@ -1,11 +1,10 @@
 package dev.lockstep.group;
 
 import dev.lockstep.group.GroupCursors.QueuePartition;
-import dev.lockstep.group.GroupCursors.SeekCursors;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.wake.AfterCommit;
 import dev.lockstep.platform.wake.GroupDeleted;
-import dev.lockstep.platform.wake.PartitionsReady;
+import dev.lockstep.platform.wake.ReadyPartitions;
 import dev.lockstep.step.Ack;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -13,10 +12,8 @@ import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeSet;
-import java.util.UUID;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
 
 /** Changes where groups read (contract sections E.1, E.2), and notifies their waiting pops of partitions that may be ready now. */
 @Stateless
@@ -49,11 +46,10 @@ public class GroupService {
      * @return how many partitions; 0 if there is no such queue or partition
      */
     public int seek(Caller caller, String group, String queue, String partition, Instant from) {
-        SeekCursors cursors = positions.seek(caller.tenant(), group, queue, partition, from);
-        if (!cursors.partitionIds().isEmpty()) {
-            afterCommit.fire(List.of(new PartitionsReady(caller.tenant(), queue, cursors.queueId(), group, cursors.partitionIds())));
-        }
-        return cursors.partitionIds().size();
+        ReadyPartitions ready = new ReadyPartitions(caller.tenant());
+        int partitions = positions.seek(caller.tenant(), group, queue, partition, from, addingTo(ready, group));
+        afterCommit.fire(ready.events());
+        return partitions;
     }
 
     /**
@@ -63,9 +59,10 @@ public class GroupService {
      * @param withRegistrations otherwise the group will start again where its registrations say
      */
     public Deleted delete(Caller caller, String group, String queue, boolean withRegistrations) {
-        List<QueuePartition> cursors = positions.deleteCursors(caller.tenant(), group, queue);
+        ReadyPartitions ready = new ReadyPartitions(caller.tenant());
         TreeSet<String> queues = new TreeSet<>();
-        cursors.forEach(cursor -> queues.add(cursor.queue()));
+        int cursors = positions.deleteCursors(caller.tenant(), group, queue,
+            addingTo(ready, group).andThen(cursor -> queues.add(cursor.queue())));
         if (withRegistrations) {
             queues.addAll(groups.deleteRegistrations(caller.tenant(), group, queue));
             if (group.equals(Ack.QUEUE_MODE)) {
@@ -73,8 +70,8 @@ public class GroupService {
             }
             afterCommit.fire(List.of(new GroupDeleted(caller.tenant(), queue, group, groups.now())));
         }
-        notifyAfterCommit(caller.tenant(), group, cursors);
-        return new Deleted(cursors.size(), List.copyOf(queues));
+        afterCommit.fire(ready.events());
+        return new Deleted(cursors, List.copyOf(queues));
     }
 
     /**
@@ -85,13 +82,13 @@ public class GroupService {
     public int subscribe(Caller caller, String group, Instant from) {
         List<ConsumerGroup> registrations = groups.lockRegistrations(caller.tenant(), group, null);
         registrations.forEach(registration -> registration.startAt(from));
-        notifyAfterCommit(caller.tenant(), group, groups.unreadPartitions(caller.tenant(), group));
+        ReadyPartitions ready = new ReadyPartitions(caller.tenant());
+        registrations.forEach(registration -> groups.unreadPartitions(registration.queueId(), group).forEach(addingTo(ready, group)));
+        afterCommit.fire(ready.events());
         return registrations.size();
     }
 
-    private void notifyAfterCommit(UUID tenant, String group, List<QueuePartition> ready) {
-        Map<Long, List<QueuePartition>> byQueue = ready.stream().collect(Collectors.groupingBy(QueuePartition::queueId));
-        afterCommit.fire(byQueue.values().stream().map(partitions -> new PartitionsReady(tenant, partitions.get(0).queue(),
-            partitions.get(0).queueId(), group, partitions.stream().map(QueuePartition::partitionId).toList())).toList());
+    private static Consumer<QueuePartition> addingTo(ReadyPartitions ready, String group) {
+        return partition -> ready.add(partition.queueId(), partition.queue(), group, partition.partitionId());
     }
 }

@@ -1,18 +1,15 @@
 package dev.lockstep.message;
 
 import dev.lockstep.platform.database.Pipeline;
-import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Planner;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.DELETE;
 import org.jspecify.annotations.NullMarked;
 
 /** Deletes messages and partitions. The caller has the locks. */
 @NullMarked
-@ApplicationScoped
-public class MessageRemovalRepository extends PipelineRepository {
+public final class MessageRemovalRepository {
     /** A join would read whole partitions if there are few of them. */
     private static final String DELETE = """
         delete from lockstep.message
@@ -40,6 +37,9 @@ public class MessageRemovalRepository extends PipelineRepository {
         where %s and m.message_offset = gone.message_offset"""
         .formatted(Planner.lookUp("m.partition_id", "gone.partition_id"));
 
+    private MessageRemovalRepository() {
+    }
+
     /** Adds the statements that delete a range of messages of each partition, with their marks. */
     public static Rows<Void> delete(Pipeline pipeline, SqlArray partitionIds, SqlArray from, SqlArray until) {
         DeadMarkRepository.delete(pipeline, partitionIds, from, until);
@@ -64,10 +64,5 @@ public class MessageRemovalRepository extends PipelineRepository {
     /** Adds the statement that deletes messages of dropped partitions. */
     public static Rows<Void> deleteSome(Pipeline pipeline, SqlArray partitionIds, int most) {
         return pipeline.update(DELETE_MESSAGES, partitionIds, most);
-    }
-
-    /** Deletes the partitions of a queue. */
-    public void deletePartitions(long queueId) {
-        entities.createQuery("delete from Partition p where p.queueId = :id").setParameter("id", queueId).executeUpdate();
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.retention;
 
+import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.cursor.OpenMessageWriteRepository;
 import dev.lockstep.message.DelayedMessageRepository;
 import dev.lockstep.message.MessageRemovalRepository;
@@ -8,7 +9,6 @@ import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
-import dev.lockstep.retention.QueueDeletionRepository.LockedQueue;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -47,29 +47,24 @@ public class PurgeRepository extends PipelineRepository {
     @Inject
     private RemovedMessageRepository removed;
 
-    @Inject
-    private DelayedMessageRepository delayed;
-
     private record Range(long partitionId, long first, long end) {
     }
 
-    /** Returns how many stored and delayed messages the queue had. */
-    long purge(LockedQueue queue) {
-        long waiting = delayed.count(queue.id());
-        List<Range> ranges = ranges(STORED, SqlArray.bigints(queue.partitionIds()));
+    /** Empties locked partitions, moves these cursors to their ends, and returns how many messages were stored there. */
+    long purge(List<Long> partitionIds, List<CursorKey> cursors) {
+        List<Range> ranges = ranges(STORED, SqlArray.bigints(partitionIds));
         SqlArray ids = SqlArray.bigints(ranges, Range::partitionId);
         SqlArray ends = SqlArray.bigints(ranges, Range::end);
         Pipeline pipeline = new Pipeline();
         Rows<Long> stored = pipeline.query(COUNT, row -> row.getLong("messages"), ids);
         Map<Long, Long> last = ranges.stream().collect(Collectors.toMap(Range::partitionId, range -> range.end() - 1));
         OpenMessageWriteRepository.reset(pipeline,
-            queue.cursors().stream().collect(Collectors.toMap(cursor -> cursor, cursor -> last.getOrDefault(cursor.partitionId(), -1L))),
-                true);
-        DelayedMessageRepository.deleteOfPartitions(pipeline, queue.partitionIds());
+            cursors.stream().collect(Collectors.toMap(cursor -> cursor, cursor -> last.getOrDefault(cursor.partitionId(), -1L))), true);
+        DelayedMessageRepository.deleteOfPartitions(pipeline, partitionIds);
         MessageRemovalRepository.moveStarts(pipeline, ids, ends);
         pipeline.update(ADD, ids, SqlArray.bigints(ranges, Range::first), ends);
         run(pipeline);
-        return waiting + stored.list().get(0);
+        return stored.list().get(0);
     }
 
     /** Deletes at most so many purged messages, behind those of the skipped partitions. Returns whether there were any. */

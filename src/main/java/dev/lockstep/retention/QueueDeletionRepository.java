@@ -4,6 +4,9 @@ import dev.lockstep.ack.DeadLetterWriteRepository;
 import dev.lockstep.cursor.AckGateRepository;
 import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.cursor.CursorWriteRepository;
+import dev.lockstep.cursor.Cursors;
+import dev.lockstep.cursor.PartitionPage;
+import dev.lockstep.cursor.PartitionPageRepository;
 import dev.lockstep.group.GrouplessRepository;
 import dev.lockstep.intake.IntakeRepository;
 import dev.lockstep.message.BufferedMessageRepository;
@@ -11,6 +14,7 @@ import dev.lockstep.message.DeadMarkRepository;
 import dev.lockstep.message.DelayedMessageRepository;
 import dev.lockstep.message.MessageRemovalRepository;
 import dev.lockstep.platform.database.ConcurrentChangeException;
+import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Planner;
@@ -27,7 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Deletes queues, and later the messages of their partitions, which no statement can reach by then. */
+/** Deletes queues, and later the messages and finished cursors of their partitions, which no statement can reach by then. */
 @ApplicationScoped
 public class QueueDeletionRepository extends PipelineRepository {
     private static final int MESSAGES_PER_PARTITION = 10;
@@ -37,12 +41,8 @@ public class QueueDeletionRepository extends PipelineRepository {
 
     // in the order that all writers share, so that calls that hold a lease finish first
     private static final String LOCK_CURSORS = """
-        select c.partition_id, c.consumer_group
-        from lockstep.cursor c
-        where c.partition_id = any (array(
-            select p.id from lockstep.partition p where p.queue_id = (select id from lockstep.queue where tenant = ? and name = ?)))
-        order by c.partition_id, c.consumer_group
-        for %s of c""";
+        select count(*) from (select from lockstep.cursor c where c.partition_id = any (?)
+                              order by c.partition_id, c.consumer_group for %s of c) locked""";
 
     private static final String LOCK_CURSORS_TO_DELETE = LOCK_CURSORS.formatted("update");
     // a failed ack would take the strongest lock for that of an ack in SQL, and would not wait for it
@@ -55,19 +55,22 @@ public class QueueDeletionRepository extends PipelineRepository {
 
     // last: once they are locked, no push is under way
     private static final String LOCK_PARTITIONS = """
-        select p.id
-        from lockstep.partition p
-        where p.queue_id = (select id from lockstep.queue where tenant = ? and name = ?)
-        order by p.id + 0
-        for update of p""";
+        select count(*) from (select from lockstep.partition p where p.id = any (?) order by p.id for update of p) locked""";
 
-    // against the order, so it must not wait
-    private static final String LOCK_LATE_CURSORS = """
-        select c.partition_id, c.consumer_group from lockstep.cursor c where c.partition_id = any (?) for no key update skip locked""";
-
-    private static final String COUNT_CURSORS = "select count(*) as cursors from lockstep.cursor where partition_id = any (?)";
+    /** Includes cursors that first pops have created before the partitions were locked. That is against the order, so it must not wait. */
+    private static final String LOCK_UNFINISHED = """
+        select c.partition_id, c.consumer_group, exists (
+            select from lockstep.cursor v where v.partition_id = c.partition_id and v.consumer_group = c.consumer_group
+            for no key update skip locked) as is_locked
+        from unnest(?) as a (partition_id)
+        cross join lateral %s p
+        cross join lateral (select c.partition_id, c.consumer_group from lockstep.cursor c
+                            where c.partition_id = a.partition_id and not (c.committed + 1 >= p.next_offset and %s) offset 0) c"""
+        .formatted(Newest.narrow("lockstep.partition", "id", "a.partition_id", "next_offset"), Cursors.IS_AT_REST);
 
     private static final String DROP_PARTITIONS = "insert into lockstep.dropped_partition (partition_id) select unnest(?)";
+
+    private static final String END_DROPPED = "delete from lockstep.dropped_partition where partition_id = any (?)";
 
     private static final String DELETE_REMOVED_MESSAGES = """
         delete from lockstep.removed_message m
@@ -81,9 +84,6 @@ public class QueueDeletionRepository extends PipelineRepository {
     private Event<LimitsEnded> limitsEnded;
 
     @Inject
-    private MessageRemovalRepository messages;
-
-    @Inject
     private GrouplessRepository groupless;
 
     @Inject
@@ -93,7 +93,10 @@ public class QueueDeletionRepository extends PipelineRepository {
     private BufferedMessageRepository buffered;
 
     /** A queue to which no other transaction can write. */
-    record LockedQueue(long id, List<CursorKey> cursors, List<Long> partitionIds) {
+    record LockedQueue(long id, List<PartitionPage> pages) {
+    }
+
+    private record Unfinished(CursorKey cursor, boolean isLocked) {
     }
 
     Optional<LockedQueue> lockToDelete(UUID tenant, String name) {
@@ -101,7 +104,7 @@ public class QueueDeletionRepository extends PipelineRepository {
     }
 
     Optional<LockedQueue> lockToPurge(UUID tenant, String name) {
-        return lock(tenant, name, LOCK_CURSORS_TO_MOVE).map(this::withLateCursors);
+        return lock(tenant, name, LOCK_CURSORS_TO_MOVE);
     }
 
     /**
@@ -112,51 +115,65 @@ public class QueueDeletionRepository extends PipelineRepository {
     private Optional<LockedQueue> lock(UUID tenant, String name, String lockCursors) {
         Pipeline pipeline = new Pipeline();
         AckGateRepository.close(pipeline, tenant, name, null);
-        Rows<CursorKey> cursors = pipeline.query(lockCursors,
-            row -> new CursorKey(row.getLong("partition_id"), row.getString("consumer_group")), tenant, name);
-        pipeline.command("savepoint lockstep_partitions");
-        pipeline.query(LOCK_PARTITIONS, row -> true, tenant, name);
-        Rows<Boolean> free = pipeline.query(TRY_QUEUE, row -> true, tenant, name);
-        run(pipeline);
+        lockAll(pipeline, tenant, name, lockCursors);
+
+        Pipeline trying = new Pipeline();
+        trying.command("savepoint lockstep_partitions");
+        lockAll(trying, tenant, name, LOCK_PARTITIONS);
+
         Pipeline rest = new Pipeline();
-        if (free.count() == 0) {
+        if (select(TRY_QUEUE, row -> true, tenant, name).count() == 0) {
             rest.command("rollback to savepoint lockstep_partitions");
         }
         rest.command("release savepoint lockstep_partitions");
         Rows<Long> queue = rest.query(LOCK_QUEUE, row -> row.getLong("id"), tenant, name);
-        Rows<Long> partitions = rest.query(LOCK_PARTITIONS, row -> row.getLong("id"), tenant, name);
-        run(rest);
-        return queue.first().map(id -> new LockedQueue(id, cursors.list(), partitions.list()));
+        List<PartitionPage> pages = lockAll(rest, tenant, name, LOCK_PARTITIONS);
+        return queue.first().map(id -> new LockedQueue(id, pages));
+    }
+
+    /** Runs a pipeline, and then a statement for each page of the partitions that the queue has by then. */
+    private List<PartitionPage> lockAll(Pipeline first, UUID tenant, String name, String lock) {
+        Rows<PartitionPage> pages = PartitionPageRepository.list(first, tenant, name);
+        run(first);
+        pages.list().forEach(page -> select(lock, row -> true, SqlArray.bigints(page.ids())));
+        return pages.list();
     }
 
     /**
-     * Adds the cursors that first pops have created before the partitions were locked. From then on nobody can create one.
+     * The cursors that a purge of locked partitions must move. Nobody can create one there.
      *
-     * @throws ConcurrentChangeException if another transaction has locked such a cursor
+     * @throws ConcurrentChangeException if another transaction has locked one that is new
      */
-    private LockedQueue withLateCursors(LockedQueue queue) {
-        Pipeline pipeline = new Pipeline();
-        SqlArray partitions = SqlArray.bigints(queue.partitionIds());
-        Rows<CursorKey> cursors = pipeline.query(LOCK_LATE_CURSORS,
-            row -> new CursorKey(row.getLong("partition_id"), row.getString("consumer_group")), partitions);
-        Rows<Long> all = pipeline.query(COUNT_CURSORS, row -> row.getLong("cursors"), partitions);
-        run(pipeline);
-        if (cursors.count() < all.first().orElseThrow()) {
+    List<CursorKey> cursorsToMove(PartitionPage page) {
+        List<Unfinished> cursors = lockUnfinished(SqlArray.bigints(page.ids()));
+        if (!cursors.stream().allMatch(Unfinished::isLocked)) {
             throw new ConcurrentChangeException("a group has begun to read the queue");
         }
-        return new LockedQueue(queue.id(), cursors.list(), queue.partitionIds());
+        return cursors.stream().map(Unfinished::cursor).toList();
+    }
+
+    private List<Unfinished> lockUnfinished(SqlArray partitionIds) {
+        return select(LOCK_UNFINISHED, row -> new Unfinished(new CursorKey(row.getLong("partition_id"), row.getString("consumer_group")),
+            row.getBoolean("is_locked")), partitionIds).list();
+    }
+
+    /** A finished cursor has nothing to deliver or to ack, so it can wait for the cleanup. */
+    private void drop(List<Long> partitionIds) {
+        SqlArray ids = SqlArray.bigints(partitionIds);
+        List<CursorKey> cursors = lockUnfinished(ids).stream().filter(Unfinished::isLocked).map(Unfinished::cursor).toList();
+        Pipeline pipeline = new Pipeline();
+        DelayedMessageRepository.deleteOfPartitions(pipeline, partitionIds);
+        pipeline.update(DROP_PARTITIONS, ids);
+        CursorWriteRepository.delete(pipeline, cursors);
+        MessageRemovalRepository.drop(pipeline, ids);
+        run(pipeline);
     }
 
     void delete(LockedQueue queue) {
-        Pipeline pipeline = new Pipeline();
-        DelayedMessageRepository.deleteOfPartitions(pipeline, queue.partitionIds());
-        pipeline.update(DROP_PARTITIONS, SqlArray.bigints(queue.partitionIds()));
-        CursorWriteRepository.delete(pipeline, queue.cursors());
-        run(pipeline);
+        queue.pages().forEach(page -> drop(page.ids()));
         deadLetters.deleteOfQueue(queue.id());
         limitsEnded.fire(new LimitsEnded(queue.id()));
         groupless.deleteOfQueue(queue.id());
-        messages.deletePartitions(queue.id());
         queues.delete(queue.id());
     }
 
@@ -196,8 +213,8 @@ public class QueueDeletionRepository extends PipelineRepository {
             Pipeline rest = new Pipeline();
             CursorWriteRepository.deleteOfPartitions(rest, ids);
             StreamRepository.deleteOfPartitions(rest, ids);
+            rest.update(END_DROPPED, ids);
             run(rest);
-            dropped.forEach(entities::remove);
         }
         return true;
     }

@@ -1,10 +1,13 @@
 package dev.lockstep.retention;
 
+import dev.lockstep.cursor.CursorKey;
+import dev.lockstep.cursor.PartitionPage;
+import dev.lockstep.message.DelayedMessageRepository;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.wake.AfterCommit;
 import dev.lockstep.platform.wake.GroupDeleted;
-import dev.lockstep.platform.wake.PartitionsReady;
+import dev.lockstep.platform.wake.ReadyPartitions;
 import dev.lockstep.timer.WaitingTimerRepository;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -27,6 +30,8 @@ public class QueueDeletionService {
 
     @Inject
     private QueueDeletionRepository repository;
+    @Inject
+    private DelayedMessageRepository delayed;
     @Inject
     private AfterCommit afterCommit;
     @Inject
@@ -55,12 +60,18 @@ public class QueueDeletionService {
     public long purge(UUID tenant, String queue) {
         QueueDeletionRepository.LockedQueue locked = repository.lockToPurge(tenant, queue)
             .orElseThrow(() -> new Refusal(ErrorCode.NOT_FOUND, "Queue not found"));
-        long purged = purges.purge(locked) + repository.deleteIncoming(locked);
+        long purged = delayed.count(locked.id());
+        ReadyPartitions ready = new ReadyPartitions(tenant);
+        for (PartitionPage page : locked.pages()) {
+            List<CursorKey> cursors = repository.cursorsToMove(page);
+            purged += purges.purge(page.ids(), cursors);
+            cursors.forEach(cursor -> ready.add(locked.id(), queue, cursor.group(), cursor.partitionId()));
+        }
+        purged += repository.deleteIncoming(locked);
         repository.deleteBuffered(tenant, queue);
         waitingTimers.notePurge(tenant, queue);
         // pops must not wait for leases and delays that have ended
-        afterCommit.fire(PartitionsReady.merged(locked.cursors().stream()
-            .map(cursor -> new PartitionsReady(tenant, queue, locked.id(), cursor.group(), List.of(cursor.partitionId())))));
+        afterCommit.fire(ready.events());
         return purged;
     }
 }

@@ -22,6 +22,6 @@
  *
  * <p>The deletion of a queue locks cursors by (partition id, group), then the queue and its partitions by id. While the queue is
  * free, it waits for the partitions first, because their holders may need the queue for a foreign key. Ids
- * of partitions are never used again, so the messages of a deleted queue can be deleted later, in small transactions.
+ * of partitions are never used again, so the messages and finished cursors of a deleted queue can be deleted later, in small transactions.
  */
 package dev.lockstep.retention;

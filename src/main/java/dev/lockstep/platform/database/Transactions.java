@@ -15,10 +15,17 @@ public class Transactions {
 
     @Inject
     private NewTransactionService newTransaction;
+    @Inject
+    private LongTransactionService longTransaction;
 
     /** Runs the code in one transaction and returns its result. For code that only calls repositories. */
     public <T> T call(Supplier<T> code) {
         return retry(() -> newTransaction.call(code));
+    }
+
+    /** As {@link #call}, for a change of all partitions of a queue, which may take minutes. */
+    public <T> T callLong(Supplier<T> code) {
+        return retry(() -> longTransaction.call(code));
     }
 
     /** As {@link #call}, for code that only reads or that may run twice. Its request can still be postponed afterwards. */
