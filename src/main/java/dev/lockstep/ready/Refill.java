@@ -112,7 +112,8 @@ public final class Refill {
 
     /** Whether a pop needs the next step before it can say what is ready. @param isEmpty whether nothing is known to be ready */
     synchronized boolean isNeeded(boolean isEmpty) {
-        return !listed || !registered || isEmpty && !isPatrolling() && (isPassOwed || !unread.isEmpty() || clock.getAsLong() >= pauseEndsAt);
+        return !listed || !registered
+            || isEmpty && !isPatrolling() && (isPassOwed || !unread.isEmpty() || clock.getAsLong() >= pauseEndsAt);
     }
 
     /** Whether the next step is due though no pop needs it. @param waits whether pops wait */
