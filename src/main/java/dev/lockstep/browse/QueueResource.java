@@ -163,7 +163,7 @@ public class QueueResource {
     @QueueFrom(Source.PATH)
     public Deletion delete(@Encoded @PathParam("queue") String queue) {
         String name = Names.ofSegment(queue);
-        return Deletion.of(name, transactions.retry(() -> deletions.delete(caller.get().tenant(), name)));
+        return Deletion.of(name, transactions.callLong(() -> deletions.delete(caller.get().tenant(), name)));
     }
 
     /** How many messages a purge has removed, settled ones too. */
@@ -178,6 +178,6 @@ public class QueueResource {
     @QueueFrom(Source.PATH)
     public QueuePurge purge(@Encoded @PathParam("queue") String queue) {
         String name = Names.ofSegment(queue);
-        return new QueuePurge(name, transactions.retry(() -> deletions.purge(caller.get().tenant(), name)));
+        return new QueuePurge(name, transactions.callLong(() -> deletions.purge(caller.get().tenant(), name)));
     }
 }

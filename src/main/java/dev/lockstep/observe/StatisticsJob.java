@@ -147,6 +147,6 @@ public class StatisticsJob implements PeriodicJob {
     }
 
     private <T> T read(Part part, Supplier<T> statements) {
-        return budget.read(part, () -> transactions.call(statements));
+        return budget.read(part, () -> transactions.callLong(statements));
     }
 }

@@ -55,7 +55,7 @@ public class LifetimeJob implements PeriodicJob {
 
     private void close(Owned what, PeriodicJob.Run run) {
         try {
-            transactions.retry(() -> service.close(what, false, CallRights.UNRESTRICTED));
+            transactions.callLong(() -> service.close(what, false, CallRights.UNRESTRICTED));
         } catch (RuntimeException e) {
             if (DatabaseFailure.of(e).isOutage()) {
                 throw e;

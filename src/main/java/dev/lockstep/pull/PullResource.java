@@ -147,7 +147,8 @@ public class PullResource {
     public Closed close(byte[] body) {
         CloseBody request = requests.readKnown(body, CloseBody.class);
         caller.rights().require(Right.CONSUME, request.queue());
-        return new Closed(transactions.retry(() -> opening.close(owned(request.queue(), request.consumerGroup()), true, caller.rights())));
+        return new Closed(
+            transactions.callLong(() -> opening.close(owned(request.queue(), request.consumerGroup()), true, caller.rights())));
     }
 
     @POST

@@ -75,14 +75,14 @@ public class QueuesService implements Queues {
 
     @Override
     public void close(String queue, String group) {
-        call(queue, group, () -> transactions.retry(() -> opening.close(new Owned(Caller.DEFAULT_TENANT, queue, group), true,
+        call(queue, group, () -> transactions.callLong(() -> opening.close(new Owned(Caller.DEFAULT_TENANT, queue, group), true,
             CallRights.UNRESTRICTED)));
     }
 
     @Override
     public void deleteGroup(String queue, String group) {
-        call(queue, group, () -> transactions.retry(() -> groups.delete(Caller.ANONYMOUS, group.isEmpty() ? Ack.QUEUE_MODE : group, queue,
-            true)));
+        call(queue, group, () -> transactions.callLong(() -> groups.delete(Caller.ANONYMOUS, group.isEmpty() ? Ack.QUEUE_MODE : group,
+            queue, true)));
     }
 
     @Override

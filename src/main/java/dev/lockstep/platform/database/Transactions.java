@@ -23,7 +23,7 @@ public class Transactions {
         return retry(() -> newTransaction.call(code));
     }
 
-    /** As {@link #call}, for a change of all partitions of a queue, which may take minutes. */
+    /** As {@link #call}, for work on all partitions of a queue, which may take minutes. */
     public <T> T callLong(Supplier<T> code) {
         return retry(() -> longTransaction.call(code));
     }
