@@ -20,7 +20,6 @@ import jakarta.jms.Queue;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -100,17 +99,17 @@ class MillionOrdersBeforeRelease {
         String billing = "/api/v1/consumer-groups/billing/queues/orders";
         timed("a group for new orders", () -> assertEquals(204, node.broker().pop("orders", "consumerGroup=late").status()));
         timed("a group for all orders", () -> ok(node.broker().pop("orders", "consumerGroup=audit&subscriptionMode=all")));
-        timed("a seek to the end", () -> node.post(billing + "/seek", Map.of("toEnd", true)));
-        timed("a seek to the start", () -> node.post(billing + "/seek", Map.of("timestamp", "2000-01-01T00:00:00Z")));
+        timed("a seek to the end", () -> node.change("POST", billing + "/seek", "{\"toEnd\":true}"));
+        timed("a seek to the start", () -> node.change("POST", billing + "/seek", "{\"timestamp\":\"2000-01-01T00:00:00Z\"}"));
         assertEquals(FINISHED * OldInstallation.MESSAGES_PER_ORDER + 1, node.get(ORDERS + "/depth?group=billing").get("pending").asInt());
         timed("the groups' lag", () -> node.get("/api/v1/consumer-groups"));
-        timed("deleting a group", () -> ok(node.server().http().delete(billing)));
+        timed("deleting a group", () -> node.change("DELETE", billing, ""));
     }
 
     @Test
     @Order(5)
     void theQueueIsDeletedAndANewOneHasItsName() {
-        timed("deleting the queue", () -> ok(node.server().http().delete(ORDERS)));
+        timed("deleting the queue", () -> node.change("DELETE", ORDERS, ""));
 
         assertEquals(201, node.broker().push("orders", "order-1", "order-1/0", 1).status());
         assertEquals(0, ok(node.broker().pop("orders", "wait=true")).at("/messages/0/offset").asInt(-1));

@@ -14,6 +14,9 @@ import dev.lockstep.testing.ServerProcess;
 import jakarta.jms.JMSContext;
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -87,6 +90,15 @@ record OldNode(ServerProcess server) {
             JsonNode message = ok(broker().pop(queue + "/partition/" + partition, "batch=1&consumerGroup=" + group)).at("/messages/0");
             assertTrue(ok(broker().ack(message, "completed")).at("/0/success").asBoolean());
         }
+    }
+
+    /** Sends a call that changes all partitions, and waits for it for minutes. */
+    void change(String method, String path, String body) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://localhost:" + server.httpPort() + path))
+            .version(HttpClient.Version.HTTP_1_1).timeout(Duration.ofMinutes(10))
+            .method(method, HttpRequest.BodyPublishers.ofString(body)).build();
+        HttpResponse<String> response = HttpClient.newHttpClient().sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
+        assertEquals(200, response.statusCode(), response::body);
     }
 
     JMSContext messaging() {
