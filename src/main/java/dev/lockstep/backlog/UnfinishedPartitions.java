@@ -1,9 +1,12 @@
 package dev.lockstep.backlog;
 
+import dev.lockstep.backlog.UnfinishedRepository.Scope;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.job.Pace;
 import dev.lockstep.platform.job.PeriodicJob;
+import dev.lockstep.platform.wake.NotificationListener;
 import dev.lockstep.platform.wake.PartitionsReady;
+import dev.lockstep.platform.wake.ReadyPartitions;
 import dev.lockstep.platform.wake.RemotePartitionsReady;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
@@ -29,16 +32,16 @@ public class UnfinishedPartitions implements PeriodicJob {
     private static final int MAX_IDS = 50_000;
     private static final long UNUSED_NANOS = TimeUnit.MINUTES.toNanos(15);
     /** How many times as long as a look the pause behind it is, if only one queue is watched. */
-    private static final long PAUSES_OF_LOOK = 50;
-
-    /** A queue, for all its groups or for the default group alone. */
-    record Scope(long queueId, boolean isOfAllGroups) {
-    }
+    private static final long PAUSES_OF_LOOK = 100;
+    private static final long PAUSES_WITHOUT_NOTIFICATIONS = 20;
+    private static final long PAUSES_OF_PRUNING = 20;
 
     @Inject
     private UnfinishedRepository repository;
     @Inject
     private Transactions transactions;
+    @Inject
+    private NotificationListener notifications;
 
     private final Map<Scope, Watch> watches = new ConcurrentHashMap<>();
 
@@ -69,6 +72,9 @@ public class UnfinishedPartitions implements PeriodicJob {
         for (Watch watch : watches.values()) {
             if (watch.scope.queueId() == queueId) {
                 watch.partitions.report(partitionIds);
+                if (partitionIds.contains(ReadyPartitions.OTHERS)) {
+                    watch.isLookOwed = true;
+                }
             }
         }
     }
@@ -96,6 +102,8 @@ public class UnfinishedPartitions implements PeriodicJob {
         private final Pace prunings = new Pace(System::nanoTime);
         private volatile long usedAt = System.nanoTime();
         private volatile boolean hasLooked;
+        private volatile boolean isLookOwed;
+        private int knownGaps;
 
         Watch(Scope scope) {
             this.scope = scope;
@@ -116,16 +124,17 @@ public class UnfinishedPartitions implements PeriodicJob {
         }
 
         synchronized void tend() {
-            // no message waits for a look on behalf of all groups
-            long pauses = PAUSES_OF_LOOK * watches.size() * (scope.isOfAllGroups() ? 2 : 1);
-            if (fullLooks.hasRested(pauses)) {
+            long pauses = notifications.isWorking() ? PAUSES_OF_LOOK * watches.size() : PAUSES_WITHOUT_NOTIFICATIONS;
+            if (isLookOwed || knownGaps != notifications.gaps() || fullLooks.hasRested(pauses)) {
                 lookAtAll();
-            } else if (prunings.hasRested(pauses)) {
+            } else if (prunings.hasRested(PAUSES_OF_PRUNING)) {
                 prunings.run(() -> partitions.prune(ids -> transactions.prepare(() -> repository.findAmong(scope, ids))));
             }
         }
 
         private void lookAtAll() {
+            isLookOwed = false;
+            knownGaps = notifications.gaps();
             try {
                 fullLooks.run(() -> partitions.renew(() -> transactions.prepare(() -> repository.find(scope, MAX_IDS + 1))));
             } finally {

@@ -1,6 +1,5 @@
 package dev.lockstep.backlog;
 
-import dev.lockstep.backlog.UnfinishedPartitions.Scope;
 import dev.lockstep.group.Backlog;
 import dev.lockstep.group.Cohorts;
 import dev.lockstep.platform.database.PipelineRepository;
@@ -29,6 +28,10 @@ public class UnfinishedRepository extends PipelineRepository {
     private static final String IDS = """
 
         select unnest(case when h.is_awaited or h.is_split then h.ids else h.ids[1:1] end) as id from cohort h limit ?""";
+
+    /** A queue, for all its groups or for the default group alone. */
+    record Scope(long queueId, boolean isOfAllGroups) {
+    }
 
     /** Returns the id of a queue if it has many partitions, or is one of the known ones. */
     Optional<Long> findLarge(UUID tenant, String queue, List<Long> known) {

@@ -16,6 +16,7 @@ import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.job.PeriodicJob;
 import dev.lockstep.platform.job.PeriodicJob.Run;
+import dev.lockstep.platform.wake.NotificationListener;
 import dev.lockstep.queue.QueueRepository;
 import dev.lockstep.ready.ReadinessRepository.Page;
 import dev.lockstep.ready.ReadinessRepository.Queue;
@@ -76,12 +77,15 @@ public class ReadinessIndexes implements PeriodicJob {
     private Transactions transactions;
     @Inject
     private Pauses pauses;
+    @Inject
+    private NotificationListener notifications;
 
     private final Map<QueueKey, Map<IndexKey, ReadinessIndex>> indexes = new ConcurrentHashMap<>();
     private volatile Duration pause = MIN_PAUSE;
     private volatile boolean inUse;
     private volatile Run latest;
     private final PatrolPace patrols = new PatrolPace();
+    private int knownGaps;
     private long tidiedAt = System.nanoTime();
     private long forgottenAt = System.nanoTime();
 
@@ -247,6 +251,12 @@ public class ReadinessIndexes implements PeriodicJob {
     }
 
     private void patrol() {
+        int gaps = notifications.gaps();
+        boolean isNotified = notifications.isWorking();
+        if (gaps != knownGaps || !isNotified) {
+            knownGaps = gaps;
+            all().forEach(index -> index.refill().distrustEvents(isNotified));
+        }
         long began = Uptime.now();
         if (patrols.isDue(began) && takeDue(index -> index.refill().isPatrolling())) {
             patrols.noteStep(began, Uptime.now());

@@ -134,6 +134,12 @@ public final class Refill {
         return complete && listed && registered && !isPassOwed && !isSearching && finishedInLastPass > MANY_FINISHED;
     }
 
+    /** Events may be missing, so the next pass is no patrol. @param isOver whether they arrive again, so that one pass is enough */
+    synchronized void distrustEvents(boolean isOver) {
+        isPassOwed |= isOver && Math.max(finished, finishedInLastPass) > MANY_FINISHED;
+        finishedInLastPass = 0;
+    }
+
     /** Whether the queues were listed, and the group is missing on one of them. */
     synchronized boolean lacksGroup() {
         return listed && !registered;

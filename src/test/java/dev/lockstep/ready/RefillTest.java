@@ -148,6 +148,17 @@ class RefillTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void noMessageWaitsForAPatrolIfEventsMayBeMissing(boolean isOver) {
+        list(A);
+        readFinished(5000, true);
+        refill.distrustEvents(isOver);
+        assertTrue(refill.isNeeded(true));
+        readFinished(5000, true);
+        assertFalse(refill.isNeeded(true));
+    }
+
+    @ParameterizedTest
     @CsvSource({"20, 800", "25000, 5000"})
     void patrolsPauseFortyTimesAsLongAsTheyReadUnlessTheDatabaseIsSlow(long stepMillis, long pauseMillis) {
         PatrolPace pace = new PatrolPace();

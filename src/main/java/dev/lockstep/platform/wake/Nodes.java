@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** This node, and the other nodes of the same database that have sent something recently. */
 @ApplicationScoped
@@ -17,6 +18,7 @@ class Nodes {
     private final String self = BuildVersion.DATA_FORMAT + "@" + UUID.randomUUID();
     private final Map<String, Long> lastSeen = new ConcurrentHashMap<>();
     private volatile boolean others;
+    private final AtomicInteger gaps = new AtomicInteger();
 
     /** The name of this node; it changes with every start. */
     String self() {
@@ -32,13 +34,27 @@ class Nodes {
     boolean add(String node) {
         boolean isNew = lastSeen.put(node, System.nanoTime()) == null;
         others = true;
+        if (isNew) {
+            noteGap();
+        }
         return isNew;
+    }
+
+    /** Commits of another node may have gone unreported. */
+    void noteGap() {
+        gaps.incrementAndGet();
+    }
+
+    int gaps() {
+        return gaps.get();
     }
 
     /** Forgets the nodes that have been silent for long. */
     void forgetSilent() {
         long now = System.nanoTime();
-        lastSeen.values().removeIf(at -> now - at > SILENCE_NANOS);
+        if (lastSeen.values().removeIf(at -> now - at > SILENCE_NANOS)) {
+            noteGap();
+        }
         others = !lastSeen.isEmpty();
     }
 }

@@ -42,7 +42,7 @@ public class NotificationListener implements PeriodicJob {
     private long nextHeartbeatAt;
     private long ownHeartbeatAt;
     private volatile long pauseMillis = MIN_PAUSE_MILLIS;
-    private boolean failing;
+    private volatile boolean failing;
 
     @Override
     public String name() {
@@ -52,6 +52,16 @@ public class NotificationListener implements PeriodicJob {
     @Override
     public Duration pause() {
         return settings.flag(Setting.NOTIFICATIONS) ? Duration.ofMillis(pauseMillis) : Duration.ofDays(1);
+    }
+
+    /** Whether this node learns of the commits of others. */
+    public boolean isWorking() {
+        return !failing && settings.flag(Setting.NOTIFICATIONS);
+    }
+
+    /** Counts the occasions on which notifications may have been lost: a node has come or gone, or this one has reconnected. */
+    public int gaps() {
+        return nodes.gaps();
     }
 
     /** Listens until the connection fails, the pool is renewed or the application stops. */
@@ -72,6 +82,9 @@ public class NotificationListener implements PeriodicJob {
     }
 
     private void listen(Subscription subscription, BooleanSupplier continues) {
+        if (nodes.hasOthers()) {
+            nodes.noteGap();
+        }
         ownHeartbeatAt = System.nanoTime();
         nextHeartbeatAt = ownHeartbeatAt;
         OlderHeartbeats older = new OlderHeartbeats(ownHeartbeatAt, olderNodes::report);
