@@ -32,6 +32,8 @@ import javax.naming.Context;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Jakarta Messaging over the client. */
 @ArquillianTest
@@ -85,6 +87,24 @@ class MessagingIT extends MessagingCase {
         }
         assertGets(results, "committed");
         assertGets(jms.createConsumer(queue));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "4, false", "7, false", "7, true"})
+    void keepsTheOrderAfterARollbackARecoveryAndAClose(int priority, boolean withoutTimestamps) throws Exception {
+        Stream.of("a", "b", "c", "d")
+            .forEach(text -> jms.createProducer().setPriority(priority).setDisableMessageTimestamp(withoutTimestamps).send(queue, text));
+        try (JMSContext session = factory.createContext(JMSContext.SESSION_TRANSACTED)) {
+            assertEquals("a", session.createConsumer(queue).receiveBody(String.class, PATIENCE));
+            session.rollback();
+        }
+        try (JMSContext session = factory.createContext(JMSContext.CLIENT_ACKNOWLEDGE)) {
+            JMSConsumer consumer = session.createConsumer(queue);
+            assertEquals("a", consumer.receiveBody(String.class, PATIENCE));
+            session.recover();
+            assertEquals("a", consumer.receiveBody(String.class, PATIENCE));
+        }
+        assertGets(jms.createConsumer(queue), "a", "b", "c", "d");
     }
 
     @Test

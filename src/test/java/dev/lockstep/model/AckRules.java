@@ -5,6 +5,7 @@ import static dev.lockstep.model.Judge.require;
 import dev.lockstep.model.Ack.Status;
 import dev.lockstep.model.Task.Lease;
 import dev.lockstep.model.Task.Retries;
+import dev.lockstep.model.Task.Turn;
 import dev.lockstep.testing.SqlSession;
 import java.util.Collections;
 import java.util.List;
@@ -97,7 +98,12 @@ record AckRules(Reader reader) {
         reader.mayShare();
         boolean holds = holds(offset, lease);
         if (holds) {
-            settle(reader.open.get(offset), ack);
+            Task task = reader.open.get(offset);
+            settle(task, ack);
+            if (ack.status() == Status.RETRY && ack.delay() == null) {
+                // an abandoned message may rest for a moment
+                task.turn = Turn.UNKNOWN;
+            }
         }
         return holds;
     }
@@ -145,6 +151,9 @@ record AckRules(Reader reader) {
         task.error = fails ? ack.error() : "";
         if (reader.shared) {
             task.retries = after;
+            boolean goesFirst = task.message.priority() == Message.USUAL_PRIORITY && (fails || task.attempt - failures < 10);
+            task.turn = delay > 0 ? Turn.DELAYED : goesFirst ? Turn.FIRST : Turn.BEHIND;
+            task.endAtReturn = reader.partition.end;
         } else {
             reader.retries = after;
             reader.blamed = before.failures() == 0 || reader.blamed == task ? task : null;

@@ -3,6 +3,7 @@ package dev.lockstep.model;
 import static dev.lockstep.model.Judge.require;
 
 import dev.lockstep.model.Task.Lease;
+import dev.lockstep.model.Task.Turn;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -120,6 +121,7 @@ record PopRules(Reader reader) {
             boolean hasAttemptOfBatch = !reader.shared && !delivered.isEmpty();
             require(task.wasDelivered || task.mayHaveAttempt || hasAttemptOfBatch || one.attempt() == 1, "%s begins with attempt %d", one,
                 one.attempt());
+            task.attempt = one.attempt();
             allowed.remove(task);
             delivered.add(task);
         }
@@ -133,6 +135,7 @@ record PopRules(Reader reader) {
             task.lease = lease;
             task.wasDelivered = true;
             task.waitsAnew = false;
+            task.turn = Turn.UNKNOWN;
             task.error = "";
             reader.furthest = Math.max(reader.furthest, task.offset());
         }
@@ -141,10 +144,19 @@ record PopRules(Reader reader) {
         }
     }
 
-    /** A usual message whose consumer has crashed does not wait for the backlog. Otherwise only the priority is promised. */
+    /** A higher priority comes first. Within one, a job that has come back without a delay has its place among the fresh ones. */
     private boolean comesBefore(Task one, Task other) {
-        int priority = one.message.priority();
-        return priority > other.message.priority() || priority == other.message.priority() && priority == Message.USUAL_PRIORITY
-            && one.lease != null && other.offset() > Math.max(reader.furthest, reader.lookedAhead);
+        if (one.message.priority() != other.message.priority()) {
+            return one.message.priority() > other.message.priority();
+        }
+        if (isFresh(other)) {
+            return one.lease != null || one.turn == Turn.FIRST;
+        }
+        return isFresh(one) && other.turn == Turn.BEHIND && one.offset() < other.endAtReturn && reader.queue.delayedProcessing == 0;
+    }
+
+    /** Whether no consumer can have had it, not even to release it. */
+    private boolean isFresh(Task task) {
+        return !task.wasDelivered && task.offset() > reader.lookedAhead;
     }
 }

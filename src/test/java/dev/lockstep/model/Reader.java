@@ -3,6 +3,7 @@ package dev.lockstep.model;
 import static dev.lockstep.model.Judge.require;
 
 import dev.lockstep.model.Task.Retries;
+import dev.lockstep.model.Task.Turn;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -217,6 +218,7 @@ final class Reader {
         }
         for (Task task : open.values()) {
             task.retries = Retries.NONE;
+            task.turn = Turn.UNKNOWN;
             task.error = "";
             task.sureCrashes = 0;
         }
@@ -272,6 +274,7 @@ final class Reader {
         require(status == 200 ? shared || !isLeased() : isRefusal(status) && !waitsForRetry(), "the retry got %d", status);
         retries = new Retries(retries.failures(), 0);
         open.values().forEach(task -> task.retries = new Retries(task.retries.failures(), 0));
+        tasks(task -> status == 200 && task.turn != Turn.UNKNOWN).forEach(task -> task.turn = Turn.FIRST);
     }
 
     void release(int status) {
@@ -280,6 +283,7 @@ final class Reader {
         boolean handlerRuns = shared && !tasks(task -> isLeased(task) && task.lease.until() == Message.NEVER).isEmpty();
         for (Task task : status == 200 ? open.values() : List.<Task>of()) {
             task.mayHaveAttempt |= handlerRuns;
+            task.turn = shared && isLeased(task) ? Turn.FIRST : task.turn;
             task.lease = isLeased(task) ? null : task.lease;
             task.sureCrashes = 0;
         }

@@ -19,6 +19,14 @@ final class Task {
     int possibleCrashes;
     /** Its last lease that has counted among them. */
     Lease countedLease;
+    /** That of its last delivery. */
+    int attempt;
+    Turn turn = Turn.UNKNOWN;
+    /** The end of its partition when an ack last gave it back. */
+    long endAtReturn;
+
+    /** Where a job of a work queue that has come back stands among the fresh jobs of its priority. */
+    enum Turn { UNKNOWN, FIRST, BEHIND, DELAYED }
 
     /** @param isAlone whether the pop got one message */
     record Lease(String name, long until, boolean isAlone) {
@@ -53,6 +61,7 @@ final class Task {
     public String toString() {
         return message + (wasDelivered ? " delivered" : "") + (waitsAnew ? " in order" : "")
             + (lease == null ? "" : " " + lease.name() + " until " + lease.until())
+            + (turn == Turn.UNKNOWN ? "" : " " + turn) + (turn == Turn.BEHIND ? " " + endAtReturn : "")
             + retries + (error.isEmpty() ? "" : " '" + error + "'")
             + (possibleCrashes == 0 ? "" : " crashed " + sureCrashes + " to " + possibleCrashes + " times");
     }

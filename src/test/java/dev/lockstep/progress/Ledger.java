@@ -16,6 +16,8 @@ final class Ledger {
     private static final Duration LOOK_UP = Duration.ofMillis(40);
     /** Allows for jobs that consumers have prefetched, or take while the failure is on its way. */
     private static final int SPARE_DELIVERIES = 100;
+    /** How often a job that keeps coming back may go before a fresh one. */
+    private static final int RETURNS = 10;
 
     private static final class Entry {
         final Job job;
@@ -27,6 +29,12 @@ final class Ledger {
 
         Entry(Job job) {
             this.job = job;
+            this.dueAt = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(job.delayMillis);
+        }
+
+        /** Whether it waits for its first delivery, or for a retry. */
+        boolean isWaiting() {
+            return deliveries == 0 || isRetry;
         }
     }
 
@@ -86,7 +94,8 @@ final class Ledger {
 
     private Outcome start(Entry entry) {
         long now = System.nanoTime();
-        retries().filter(retry -> retry.dueAt < now && retry.job.priority == entry.job.priority).forEach(retry -> retry.overtaken++);
+        waiting().filter(other -> other.dueAt < now && other.job.priority == entry.job.priority).forEach(other -> other.overtaken++);
+        entry.overtaken = 0;
         Outcome outcome = outcomeOf(entry);
         entry.deliveries++;
         entry.isOwed = !outcome.isFinal();
@@ -100,7 +109,7 @@ final class Ledger {
         if (settlesAtDelivery) {
             return Outcome.COMPLETE;
         }
-        if (entry.job.awaited.filter(other -> entries.get(other.id).isRetry).isPresent()) {
+        if (entry.job.awaited.filter(other -> entries.get(other.id).isWaiting()).isPresent()) {
             return Outcome.RETURN;
         }
         return entry.deliveries == 0 ? entry.job.firstOutcome : Outcome.COMPLETE;
@@ -121,15 +130,19 @@ final class Ledger {
         return Stream.concat(latest, owed().stream()).limit(most).toList();
     }
 
-    private Stream<Entry> retries() {
-        return entries.values().stream().filter(entry -> entry.isRetry && !entry.job.isExcused);
+    private Stream<Entry> waiting() {
+        return entries.values().stream().filter(entry -> entry.isWaiting() && !entry.job.isExcused);
+    }
+
+    private int mostOvertaking(Entry entry) {
+        return (entry.isRetry ? 4 : RETURNS) * mostOwed + SPARE_DELIVERIES;
     }
 
     /** The waits that have lasted longer than the patience. */
     synchronized List<Suspicion> suspicions(long limitsIdleSince, Duration patience) {
-        int bound = 4 * mostOwed + SPARE_DELIVERIES;
-        Stream<Suspicion> stranded = retries().filter(retry -> retry.overtaken > bound)
-            .map(retry -> new Suspicion("over " + bound + " deliveries have passed the due retry of " + retry.job, retry.dueAt));
+        Stream<Suspicion> stranded = waiting().filter(entry -> entry.overtaken > mostOvertaking(entry))
+            .map(entry -> new Suspicion("over %d deliveries have passed the %s %s".formatted(mostOvertaking(entry),
+                entry.isRetry ? "due retry of" : "fresh job", entry.job), entry.dueAt));
         Stream<Suspicion> stall = owed().stream().limit(1).map(any -> new Suspicion("jobs are due, and none starts", limitsIdleSince));
         return Stream.concat(stranded, stall).filter(one -> System.nanoTime() - one.since() > patience.toNanos()).toList();
     }

@@ -2,6 +2,7 @@ package dev.lockstep.progress;
 
 import dev.lockstep.progress.app.Outcome;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,8 @@ final class Scenes {
                 watch.awaitAll();
                 newJob();
             }
+            invoicesBeforeTheirPayment();
+            watch.awaitAll();
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError("%s%nqueue: %s%nhistory: %s".formatted(e.getMessage(), queue, history), e);
         }
@@ -102,20 +105,35 @@ final class Scenes {
 
     /** A payment fails once, and its invoices keep coming back until it has succeeded. */
     private void invoices() {
+        List<Job> jobs = paymentAndInvoices(1, 10, 20);
+        Job payment = jobs.get(0);
+        payment.firstOutcome = Outcome.FAIL;
+        queue.push(List.of(payment));
+        watch.awaitStart(payment);
+        queue.push(jobs.subList(1, jobs.size()));
+    }
+
+    /** Invoices keep coming back until their payment has run, which is a fresh job behind them. */
+    private void invoicesBeforeTheirPayment() {
+        List<Job> jobs = new ArrayList<>(paymentAndInvoices(3, 3, 6));
+        Collections.reverse(jobs);
+        history.add("the payment comes last");
+        queue.push(jobs);
+    }
+
+    /** All have one priority, because a higher one may keep a lower one waiting for ever. */
+    private List<Job> paymentAndInvoices(Integer... invoiceCounts) {
         String scene = "payment-" + history.size();
         boolean isShared = !queue.isOrdered && dice.nextInt(5) > 0;
         int priority = queue.oneOf(4, 4, 4, 1, 7);
-        List<Job> jobs = IntStream.rangeClosed(0, queue.oneOf(1, 10, 20))
+        List<Job> jobs = IntStream.rangeClosed(0, queue.oneOf(invoiceCounts))
             .mapToObj(i -> isShared ? queue.jobIn(Job.DEFAULT, "c0") : queue.job("c0", scene + "-" + i)).toList();
         jobs.forEach(job -> job.priority = priority);
         Job payment = jobs.get(0);
         List<Job> invoices = jobs.subList(1, jobs.size());
         history.add("a payment with " + invoices.size() + " invoices");
-        payment.firstOutcome = Outcome.FAIL;
         invoices.forEach(invoice -> invoice.awaited = Optional.of(payment));
-        queue.push(List.of(payment));
-        watch.awaitStart(payment);
-        queue.push(invoices);
+        return jobs;
     }
 
     private enum Removal { PURGE, CANCELLATION, EXPIRY }

@@ -54,13 +54,16 @@ class HandlerWorkQueuesIT {
 
     @AfterEach
     void restoreTheOptions() {
-        ScriptedMessages.await().until(() -> configure(Map.of("ordered", true, "leaseTime", 60)) == 200);
+        ScriptedMessages.await().until(() -> configure(Map.of("ordered", true, "leaseTime", 60, "maxLeased", 0)) == 200);
     }
 
     /** Pushes messages together. A semicolon separates the scripts of a message's attempts. */
     private void push(String partition, List<String> messages) {
-        broker.push(messages.stream().map(message -> Broker.item(queue, partition, null,
-            Map.of("attempts", Stream.of(message.split(";")).map(attempt -> attempt.split("\\|")).toList()))).toList());
+        broker.push(messages.stream().map(message -> Broker.item(queue, partition, null, payload(message))).toList());
+    }
+
+    private static Map<String, Object> payload(String scripts) {
+        return Map.of("attempts", Stream.of(scripts.split(";")).map(attempt -> attempt.split("\\|")).toList());
     }
 
     private List<String> awaitAttempts(int rows) {
@@ -99,6 +102,26 @@ class HandlerWorkQueuesIT {
             found -> !found.isEmpty()).get(0);
         assertTrue(broker.http().post("/api/v1/resources/partitions/" + partition + "/retry", Map.of("consumerGroup", "workers")).json()
             .get("wasDelayed").asBoolean());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"retry:0, 1, 4, region, true", "retry:0, 1, 7, region, false", "retry:0, 1, 7, jms-timestamp, true",
+        "snooze:0, 9, 4, region, true", "snooze:0, 10, 4, region, false", "snooze:0, 1, 1, region, false"})
+    void aJobThatComesBackAtOnceGoesBeforeOrBehindAFreshOne(String result, int times, int priority, String header, boolean goesFirst) {
+        for (String name : List.of("scripted", "regular")) {
+            use(name);
+            configure(Map.of("maxLeased", 1));
+            String results = word + name;
+            String finish = "push:" + results + "|completed";
+            long offset = broker.push(Stream.of((result + ";").repeat(times) + finish, finish).map(scripts -> Map.<String, Object>of(
+                "queue", queue, "payload", payload(scripts), "priority", priority, "headers", Map.of(header, "1"))).toList())
+                .json().get(goesFirst ? 0 : 1).get("offset").asLong();
+
+            String first = ScriptedMessages.await().until(() -> broker.drain(results), all -> all.size() == 2).get(0).findValue("from")
+                .asText();
+            assertEquals(Long.toString(offset), first.replaceAll(".*\\D", ""), name);
+            restoreTheOptions();
+        }
     }
 
     @Test

@@ -101,15 +101,16 @@ class BadDayIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"4, retry", "4, failed", "7, retry", "1, retry"})
-    void everyFourthJobIsARetryWhileAnotherKeepsReturning(int priority, String status) {
+    @CsvSource({"4, retry, region, brbbbrbb", "4, failed, region, brbbbrbb", "7, retry, jms-timestamp, brbbbrbb",
+        "1, retry, jms-timestamp, brbbbrbb", "7, retry, region, rbrbbbbb", "1, retry, region, rbrbbbbb"})
+    void atLeastEveryFourthJobIsARetryWhileAnotherKeepsReturning(int priority, String status, String header, String expected) {
         queue.configure("retryLimit", 100);
         failForAMinute(2, priority);
-        queue.push("b", "priority", priority);
+        queue.push("b", "priority", priority, "headers", Map.of(header, "1"));
         assertTrue(queue.ack(queue.one(), status));
         queue.age(HOUR);
 
-        assertEquals("brbbbrbb", orderWhileReturning(8, status));
+        assertEquals(expected, orderWhileReturning(8, status));
     }
 
     @Test

@@ -9,6 +9,8 @@ import dev.lockstep.workqueue.Item.Source;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,6 +44,14 @@ class HandOutDecisionTest {
     @Test
     void aLowPriorityWaitsForMessagesThatWereNotRead() {
         assertEquals(List.of(10L), take(upTo(99, false, item(Source.OPEN, 3, 3, 0), item(Source.NEXT, 10, 4, 0)), 9, 9000));
+    }
+
+    @Test
+    void aFreshJobWaitsForReturnedOnesBehindAPageThatHasExpired() {
+        Stream<Item> expired = IntStream.range(0, 9)
+            .mapToObj(offset -> new Item(Source.OPEN, Item.Kind.RETURNED, offset, 7, NOW, true, true, 488, "", 1, 0, null));
+        Item[] items = Stream.concat(expired, Stream.of(item(Source.OPEN, 10, 7, -60))).toArray(Item[]::new);
+        assertEquals(List.of(), take(upTo(10, true, items), 1, 9000));
     }
 
     @Test

@@ -150,6 +150,7 @@ public class Script {
             case "retry" -> HandlerResult.retry(Duration.ofMillis(Long.parseLong(argument)));
             case "invalid" -> new HandlerResult(Kind.RETRY, Duration.ofMillis(Long.parseLong(argument)), null);
             case "dead" -> HandlerResult.deadLetter(argument);
+            case "snooze" -> HandlerResult.snooze(Duration.ofMillis(Long.parseLong(argument)));
             case "abandon" -> HandlerResult.abandon(argument);
             case "null" -> null;
             case "throw" -> throw new Scripted.PassingException(argument);
