@@ -1,14 +1,20 @@
 package dev.lockstep.documents;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.LockstepArchive;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -22,8 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 @RunAsClient
 class GuidesIT {
     private static final String NAMES = "\\b(payments|mails|welcomed|carts|monthly-report|unpaid|receipts|morning-report|reports|rows"
-        + "|thumbnails|greetings)\\b";
+        + "|thumbnails|greetings|statements|newsletters)\\b";
 
+    private final Broker broker = Broker.ofTestServer();
     @TempDir
     private Path folder;
 
@@ -60,6 +67,47 @@ class GuidesIT {
     }
 
     @Test
+    void aLargeCustomerLeavesAConsumerFreeForASmallOne() throws IOException, InterruptedException {
+        String queue = fairQueueWithOrdersOf("customer-7");
+        assertEquals(3, popForFourConsumers(queue).size());
+
+        broker.push(queue, "small/0", null, 0);
+        assertEquals("small/0", pop(queue).get(0).get("partition").asText());
+    }
+
+    @Test
+    void aSmallCustomerWaitsForOneTurnOfTheLargeOnesPartitions() throws IOException, InterruptedException {
+        String queue = fairQueueWithOrdersOf("customer-7", "customer-8");
+        Deque<JsonNode> running = new ArrayDeque<>(popForFourConsumers(queue));
+        assertEquals(4, running.size());
+
+        broker.push(queue, "small/0", null, 0);
+        for (int turns = 0; !running.getLast().get("partition").asText().equals("small/0"); turns++) {
+            assertTrue(turns <= 8, "the small customer still waits");
+            broker.ack(running.remove(), "completed");
+            running.addAll(Broker.messages(broker.pop(queue, "batch=1&wait=true")));
+        }
+    }
+
+    /** Sets up the queue of "Fairness between customers", with 150 orders of each customer. */
+    private String fairQueueWithOrdersOf(String... customers) throws IOException, InterruptedException {
+        String queue = Pattern.compile("\"(statements[^\"]*)\"").matcher(run("work-queues.md")).results().findFirst().orElseThrow()
+            .group(1);
+        for (String customer : customers) {
+            broker.push(IntStream.range(0, 150).mapToObj(order -> Broker.item(queue, customer + "/" + order % 4, null, order)).toList());
+        }
+        return queue;
+    }
+
+    private List<JsonNode> popForFourConsumers(String queue) {
+        return IntStream.range(0, 4).mapToObj(consumer -> pop(queue)).flatMap(List::stream).toList();
+    }
+
+    private List<JsonNode> pop(String queue) {
+        return Broker.messages(broker.pop(queue, "batch=1"));
+    }
+
+    @Test
     void aMarkerRefusesTheSecondStep() throws IOException, InterruptedException {
         String output = run("keys-and-locks.md");
         assertInOrder(output, "\"success\":true", "\"success\":false", "\"acquired\":true", "\"guard\"");
@@ -73,6 +121,6 @@ class GuidesIT {
 
     @Test
     void aTimerIsCancelledAndAScheduleShowsItsRuns() throws IOException, InterruptedException {
-        assertInOrder(run("timers.md"), "\"scheduled\"", "\"cancelled\"", "\"nextRuns\"");
+        assertInOrder(run("timers.md"), "\"scheduled\"", "\"cancelled\"", "newsletters", "\"nextRuns\"");
     }
 }
