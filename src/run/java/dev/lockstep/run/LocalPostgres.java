@@ -12,7 +12,6 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -26,7 +25,6 @@ import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 
 /**
  * The embedded PostgreSQL of the launcher and of the tests. Its programs, data, password and log are in one folder that only its
@@ -34,6 +32,7 @@ import java.util.stream.Collectors;
  */
 public final class LocalPostgres implements AutoCloseable {
     private static final Duration START_LIMIT = Duration.ofSeconds(120);
+    private static final long LOG_BYTES = 50L << 20;
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
 
     private final Path folder;
@@ -41,6 +40,7 @@ public final class LocalPostgres implements AutoCloseable {
     private final int maxConnections;
     private final String password;
     private final FileChannel lock;
+    private final PostgresLog log;
     private final PgBinaryResolver unpacked = new OwnPrograms();
     private final ScheduledExecutorService watch = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "postgres-watch");
@@ -65,6 +65,7 @@ public final class LocalPostgres implements AutoCloseable {
         this.folder = folder.toAbsolutePath().normalize();
         this.port = port;
         this.maxConnections = maxConnections;
+        log = new PostgresLog(log(), LOG_BYTES);
         try {
             Files.createDirectories(this.folder);
             Files.setPosixFilePermissions(this.folder, OWNER_ONLY);
@@ -121,6 +122,7 @@ public final class LocalPostgres implements AutoCloseable {
         PasswordlessData.setAsideIn(folder).forEach(aside -> System.out.println(
             aside + " holds data of an earlier release, which is not served; docs/upgrading-early.md says how to open it"));
         watch.scheduleWithFixedDelay(this::restartIfKilled, 1, 1, TimeUnit.SECONDS);
+        watch.scheduleWithFixedDelay(this::rotateLog, 1, 1, TimeUnit.SECONDS);
         return this;
     }
 
@@ -136,7 +138,8 @@ public final class LocalPostgres implements AutoCloseable {
         }
         setIncompleteAside();
         checkPortIsFree();
-        long logged = log().toFile().length();
+        log.rotateIfFull();
+        long logged = log.length();
         try {
             postgres = builder().start();
             process = ProcessHandle.of(pid()).orElseThrow();
@@ -145,7 +148,7 @@ public final class LocalPostgres implements AutoCloseable {
             Files.setPosixFilePermissions(programs(), OWNER_ONLY);
             Files.writeString(complete(), "");
         } catch (IOException | IllegalStateException e) {
-            throw new IllegalStateException("The embedded PostgreSQL in " + folder + " does not start: " + reason(logged), e);
+            throw new IllegalStateException("The embedded PostgreSQL in " + folder + " does not start: " + log.errorsSince(logged), e);
         }
     }
 
@@ -187,6 +190,13 @@ public final class LocalPostgres implements AutoCloseable {
         @Override
         public InputStream getPgBinary(String system, String machine) throws IOException {
             return DefaultPostgresBinaryResolver.INSTANCE.getPgBinary(system, machine);
+        }
+    }
+
+    /** Not during a start, which may need the log to explain its failure. */
+    private synchronized void rotateLog() {
+        if (!closed) {
+            log.rotateIfFull();
         }
     }
 
@@ -310,18 +320,6 @@ public final class LocalPostgres implements AutoCloseable {
         } catch (IOException e) {
             throw new IllegalStateException("Port " + port + " for the embedded PostgreSQL is taken; "
                 + "choose another by LOCKSTEP_EMBEDDED_PORT", e);
-        }
-    }
-
-    /** The error that PostgreSQL logged. */
-    private String reason(long logged) {
-        try {
-            byte[] all = Files.readAllBytes(log());
-            String written = new String(all, (int) logged, (int) (all.length - logged), StandardCharsets.UTF_8);
-            String errors = written.lines().filter(line -> line.matches(".*(FATAL|DETAIL|HINT|error): .*")).collect(Collectors.joining("; "));
-            return errors.isEmpty() ? log() + " may say why" : errors;
-        } catch (IOException e) {
-            return e.toString();
         }
     }
 }
