@@ -63,6 +63,13 @@ public final class WebApplications {
             .add(new StringAsset("<jboss-web><context-root>/b&#252;cher</context-root></jboss-web>"), "WEB-INF/jboss-web.xml");
     }
 
+    /** One that chooses Lockstep's HTTP server, where that is not the default. */
+    public static WebArchive guest() {
+        return war("guest").addClasses(Servlets.class, Api.class).setWebXML("web-applications/web.xml")
+            .add(new StringAsset("<jboss-web><server-instance>lockstep</server-instance><virtual-host>lockstep</virtual-host></jboss-web>"),
+                "WEB-INF/jboss-web.xml");
+    }
+
     /** Those that a server of Lockstep may have to warn of. */
     public static List<WebArchive> demanding() {
         return List.of(page("ROOT", "home"), war("soap").addClass(Soap.class),

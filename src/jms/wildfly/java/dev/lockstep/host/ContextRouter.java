@@ -4,7 +4,6 @@ import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.CanonicalPathUtils;
 import io.undertow.util.PathMatcher;
-import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -33,7 +32,7 @@ public final class ContextRouter implements HttpHandler {
     public void handleRequest(HttpServerExchange exchange) throws Exception {
         String sent = exchange.getRelativePath();
         if (sent.indexOf('%') >= 0 && Urls.areUndecoded(exchange)) {
-            String decoded = Urls.decodePath(Urls.escape(sent, StandardCharsets.ISO_8859_1));
+            String decoded = Urls.decodeSentPath(sent);
             String canonical = CanonicalPathUtils.canonicalize(decoded);
             // in Lockstep's routes, %2E%2E is a name
             if (isOfAnApplication(decoded) && isOfAnApplication(canonical)) {

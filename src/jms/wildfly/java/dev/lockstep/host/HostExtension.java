@@ -39,6 +39,7 @@ public class HostExtension implements Extension {
     private static final String NAME = "lockstep-host";
     private static final String NAMESPACE = "urn:lockstep:host:1.0";
     private static final PathElement PATH = PathElement.pathElement("subsystem", NAME);
+    private static final PathAddress UNDERTOW = PathAddress.pathAddress("subsystem", "undertow");
     /** Text, because a wrong number would fail the subsystem, and the server would boot without it. */
     private static final AttributeDefinition MAX_BODY = SimpleAttributeDefinitionBuilder.create("max-body-bytes", ModelType.STRING)
         .setAllowExpression(true).setMinSize(0).build();
@@ -71,9 +72,15 @@ public class HostExtension implements Extension {
         });
     }
 
+    /** Whether applications get Lockstep's HTTP server without asking for it. */
+    private static boolean isDedicated(OperationContext context) {
+        ModelNode undertow = context.readResourceFromRoot(UNDERTOW, false).getModel();
+        return undertow.hasDefined("default-server") && undertow.get("default-server").asString().equals(SharedListener.SERVER);
+    }
+
     /** The HTTP servers that no client can reach. */
     private static Set<String> withoutListeners(OperationContext context) {
-        return context.readResourceFromRoot(PathAddress.pathAddress("subsystem", "undertow")).getChildren("server").stream()
+        return context.readResourceFromRoot(UNDERTOW).getChildren("server").stream()
             .filter(server -> Stream.of("http-listener", "https-listener", "ajp-listener").noneMatch(server::hasChildren))
             .map(Resource.ResourceEntry::getName).collect(Collectors.toSet());
     }
@@ -86,12 +93,15 @@ public class HostExtension implements Extension {
             MissingFeatures features =
                 new MissingFeatures(context.readResourceFromRoot(PathAddress.EMPTY_ADDRESS, false).getChildrenNames("subsystem"));
             Placement placement = new Placement(root, withoutListeners(context));
+            boolean dedicated = isDedicated(context);
             context.addStep(new AbstractDeploymentChainStep() {
                 @Override
                 protected void execute(DeploymentProcessorTarget target) {
-                    // before a message-driven bean or a missing class fails the deployment
-                    target.addDeploymentProcessor(NAME, Phase.PARSE, Phase.PARSE_WEB_DEPLOYMENT + 1, features);
-                    target.addDeploymentProcessor(NAME, Phase.POST_MODULE, Integer.MAX_VALUE - 2, placement);
+                    if (dedicated) {
+                        // before a message-driven bean or a missing class fails the deployment
+                        target.addDeploymentProcessor(NAME, Phase.PARSE, Phase.PARSE_WEB_DEPLOYMENT + 1, features);
+                        target.addDeploymentProcessor(NAME, Phase.POST_MODULE, Integer.MAX_VALUE - 2, placement);
+                    }
                     target.addDeploymentProcessor(NAME, Phase.POST_MODULE, Integer.MAX_VALUE - 1, new SharedListener(root, maxBody));
                 }
             }, OperationContext.Stage.RUNTIME);

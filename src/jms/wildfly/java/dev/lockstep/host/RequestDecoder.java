@@ -22,7 +22,7 @@ final class RequestDecoder implements HttpHandler {
     @Override
     public void handleRequest(HttpServerExchange exchange) throws Exception {
         if (Urls.areUndecoded(exchange)) {
-            String path = Urls.decodePath(escape(exchange.getRequestPath()));
+            String path = Urls.decodeSentPath(exchange.getRequestPath());
             String canonical = CanonicalPathUtils.canonicalize(path);
             String contextRoot = exchange.getResolvedPath();
             if (!(canonical + "/").startsWith(contextRoot + "/")) {
@@ -32,12 +32,16 @@ final class RequestDecoder implements HttpHandler {
             exchange.setRequestURI(escape(exchange.getRequestURI()), exchange.isHostIncludedInRequestURI());
             exchange.setRequestPath(path).setRelativePath(canonical.substring(contextRoot.length()));
             exchange.setQueryString(escape(exchange.getQueryString()));
-            exchange.getQueryParameters().clear();
-            exchange.getQueryParameters().putAll(Urls.decodeQuery(exchange.getQueryString()));
-            decodePathParameters(exchange);
-            DispatchDecoder.begin(exchange);
+            decodeParameters(exchange);
         }
         next.handleRequest(exchange);
+    }
+
+    static void decodeParameters(HttpServerExchange exchange) {
+        exchange.getQueryParameters().clear();
+        exchange.getQueryParameters().putAll(Urls.decodeQuery(escape(exchange.getQueryString())));
+        decodePathParameters(exchange);
+        DispatchDecoder.begin(exchange);
     }
 
     private static void decodePathParameters(HttpServerExchange exchange) {

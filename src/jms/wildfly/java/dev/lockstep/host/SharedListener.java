@@ -43,9 +43,13 @@ final class SharedListener implements DeploymentUnitProcessor {
                 unit.putAttachment(ROUTED_PATH, path);
                 ContextRouter.add(path, owner);
             }
-            if (owner != Owner.LOCKSTEP) {
-                wrap(deployment, (ServletContextImpl) context);
+            ServletContextImpl undertow = (ServletContextImpl) context;
+            if (owner == Owner.LOCKSTEP) {
+                deployment.addInitialHandlerChainWrapper(lockstep -> new OverlayDecoder(lockstep, undertow.getDeployment()));
+            } else {
+                wrap(deployment, undertow);
             }
+            deployment.addInnerHandlerChainWrapper(servlets -> new DispatchDecoder(servlets, undertow.getDeployment()));
         });
     }
 
@@ -73,6 +77,5 @@ final class SharedListener implements DeploymentUnitProcessor {
                 }
             };
         });
-        deployment.addInnerHandlerChainWrapper(servlets -> new DispatchDecoder(servlets, context.getDeployment()));
     }
 }

@@ -4,6 +4,7 @@ import io.undertow.UndertowOptions;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.URLUtils;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HexFormat;
@@ -33,6 +34,21 @@ final class Urls {
      */
     static String escape(String text, Charset charset) {
         return UNESCAPED.matcher(text).replaceAll(character -> ESCAPES.formatHex(character.group().getBytes(charset)));
+    }
+
+    /** Whether there is nothing to decode, as in most of Lockstep's requests. */
+    static boolean isPlain(String sent) {
+        for (int i = 0; i < sent.length(); i++) {
+            char c = sent.charAt(i);
+            if (c == '%' || c == '+' || c > '~') {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    static String decodeSentPath(String sent) {
+        return decodePath(escape(sent, StandardCharsets.ISO_8859_1));
     }
 
     /** Slashes and backslashes stay encoded. */

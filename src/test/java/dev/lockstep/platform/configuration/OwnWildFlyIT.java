@@ -36,6 +36,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.jboss.shrinkwrap.api.Archive;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.exporter.ZipExporter;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
@@ -74,7 +75,8 @@ class OwnWildFlyIT {
         server.installer("--jms").assertEnded(0, "WildFly 35 is supported", "All 3 deployments run",
             "The console is at http://127.0.0.1:" + server.httpPort() + "/\n");
         assertKeepsItsOwnMicrometer();
-        server.administer(ADDITIVE, script("jms.cli"),
+        assertProtectsAGuestOfItsListener();
+        server.administer("undeploy guest.war", ADDITIVE, script("jms.cli"),
             "deploy " + file(BesideArchive.withHandlers()), "deploy " + application("later.war"));
         assertEquals(before, kept(before, server.configuration()));
         assertEquals(List.of(DEFAULT_DATABASE, DEFAULT_DATABASE), List.of(databaseOf("/"), databaseOf("/later/")));
@@ -100,13 +102,27 @@ class OwnWildFlyIT {
             this::bindsWhatAnApplicationDeclares);
         assertThrows(AssertionError.class, () -> server.administer("deploy --name=refused.war --runtime-name=refused.war " + lost));
 
-        server.administer("undeploy mdb.war", "undeploy own.war", "undeploy ROOT.war", "reload --start-mode=admin-only", DEDICATED,
-            "/system-property=lockstep.context-root:add(value=/queues)", script("server.cli"));
+        Path home = file(ShrinkWrap.create(WebArchive.class, "home.war")
+            .add(new StringAsset("<jboss-web><context-root>/</context-root></jboss-web>"), "WEB-INF/jboss-web.xml"));
+        server.administer("undeploy mdb.war", "undeploy own.war", "undeploy ROOT.war", "deploy " + home, "undeploy home.war",
+            "reload --start-mode=admin-only", DEDICATED, "/system-property=lockstep.context-root:add(value=/queues)", script("server.cli"));
+        assertFalse(Files.readString(server.log()).contains("home.war cannot be reached"), "it had Lockstep's path, but another port");
         await().until(() -> server.http().get("/queues/health").status() == 200);
         assertTrue(server.http().get("/later/").text().startsWith("jdbc:postgresql:"));
         assertEquals(200, server.http().get("/openapi").status());
         assertThrows(UncheckedIOException.class, () -> applications.get("/"));
         assertUpdatesAnOlderDedicatedServer();
+    }
+
+    private void assertProtectsAGuestOfItsListener() {
+        server.administer("deploy " + file(WebApplications.guest()));
+        Visitor visitor = Visitor.of(server.httpPort());
+        assertAll(
+            () -> assertEquals("403", visitor.get("/guest/api/geh%C3%A4lter")),
+            () -> assertEquals("403", visitor.get("/guest/echo/%61dmin/users")),
+            () -> assertEquals("403", visitor.get("/%67uest/echo/admin/users")),
+            () -> assertEquals("200 /echo /größe {q=[a@b]}", visitor.get("/guest/echo/gr%C3%B6%C3%9Fe?q=a%40b")),
+            () -> assertEquals("200 /echo /a b%40 {q=[x@y z], r=[%40]}", visitor.get("/guest/dispatch/forward")));
     }
 
     /** With the configuration of 1.6.0, Lockstep warns until the installer has run again. */
