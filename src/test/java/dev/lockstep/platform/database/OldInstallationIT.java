@@ -26,6 +26,8 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares what calls and jobs cost before and after an installation has aged. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -176,6 +178,17 @@ class OldInstallationIT {
         database.execute("update lockstep.cursor set committed = 3" + ofOrder + " + 2");
         node.jobs().resume("unfinished-partitions");
         SOON.pollInterval(Duration.ofMillis(250)).until(() -> deliverable("selected").contains("order-3"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "&status=completed"})
+    void aListHasTheNewestMessagesOfAllPartitions(String status) {
+        String queue = Broker.unique("listed");
+        node.bound(queue, 0);
+        OldInstallation.addOrders(database, queue, 50, OldNode.GROUPS);
+
+        assertEquals(List.of("order-50/0", "order-49/4"), node.get("/api/v1/messages?from=2000-01-01T00:00:00Z&limit=2&offset=4&queue="
+            + queue + status).get("messages").findValuesAsText("transactionId"));
     }
 
     private static void age(String queue, int maxBacklog) {
