@@ -34,6 +34,7 @@ public class UnfinishedPartitions implements PeriodicJob {
     /** How many times as long as a look the pause behind it is, if only one queue is watched. */
     private static final long PAUSES_OF_LOOK = 100;
     private static final long PAUSES_WITHOUT_NOTIFICATIONS = 20;
+    private static final long MIN_PAUSES = 10;
     private static final long PAUSES_OF_PRUNING = 20;
 
     @Inject
@@ -125,7 +126,8 @@ public class UnfinishedPartitions implements PeriodicJob {
 
         synchronized void tend() {
             long pauses = notifications.isWorking() ? PAUSES_OF_LOOK * watches.size() : PAUSES_WITHOUT_NOTIFICATIONS;
-            if (isLookOwed || knownGaps != notifications.gaps() || fullLooks.hasRested(pauses)) {
+            boolean isDue = fullLooks.hasRested(pauses) && fullLooks.hasRestedFromLastRun(MIN_PAUSES);
+            if (isDue || isLookOwed || knownGaps != notifications.gaps()) {
                 lookAtAll();
             } else if (prunings.hasRested(PAUSES_OF_PRUNING)) {
                 prunings.run(() -> partitions.prune(ids -> transactions.prepare(() -> repository.findAmong(scope, ids))));

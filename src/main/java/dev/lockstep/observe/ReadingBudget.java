@@ -15,8 +15,8 @@ final class ReadingBudget {
     /** What is read with statements of its own. */
     enum Part { BACKLOGS, HOLDS, TIMERS, DEAD_LETTERS, SCHEDULES }
 
-    /** A failed read counts with a tenth of its time, because its cause may end at any moment. */
-    private static final int FAILURE_DISCOUNT = 10;
+    /** A first or failed read counts with a tenth of its time, because the next one may be much quicker. */
+    private static final int DISCOUNT = 10;
 
     private final LongSupplier nanos;
     private final Map<Part, Long> lastTook = new EnumMap<>(Part.class);
@@ -40,14 +40,14 @@ final class ReadingBudget {
 
     <T> T read(Part part, Supplier<T> reader) {
         long start = nanos.getAsLong();
-        int discount = FAILURE_DISCOUNT;
+        int discount = DISCOUNT;
         try {
             T result = reader.get();
             discount = 1;
             return result;
         } finally {
             long took = (nanos.getAsLong() - start) / discount;
-            spent += Math.min(took, lastTook.getOrDefault(part, 0L));
+            spent += Math.min(took, lastTook.getOrDefault(part, took / DISCOUNT));
             lastTook.put(part, took);
         }
     }

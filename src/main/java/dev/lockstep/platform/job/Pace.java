@@ -24,6 +24,11 @@ public final class Pace {
         return nanos.getAsLong() - endedAt >= Math.min(cost * times, MAX_PAUSE_NANOS);
     }
 
+    /** Whether the work has rested so many times as long as its last run took, however unusual that run was. */
+    public synchronized boolean hasRestedFromLastRun(long times) {
+        return nanos.getAsLong() - endedAt >= lastTook * times;
+    }
+
     /** Runs the work, and counts its time even if it fails. */
     public void run(Runnable work) {
         long start = nanos.getAsLong();

@@ -14,6 +14,7 @@ class PaceTest {
     void onlyWorkThatStaysSlowRestsLong() {
         pace.run(() -> clock.addAndGet(100));
         assertTrue(pace.hasRested(50));
+        assertFalse(pace.hasRestedFromLastRun(1));
 
         pace.run(() -> clock.addAndGet(900));
         clock.addAndGet(4999);
