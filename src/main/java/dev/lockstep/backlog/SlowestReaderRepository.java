@@ -2,6 +2,7 @@ package dev.lockstep.backlog;
 
 import dev.lockstep.group.Backlog;
 import dev.lockstep.group.Cohorts;
+import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Conditions;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.SqlArray;
@@ -10,6 +11,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,13 +19,15 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 @ApplicationScoped
 public class SlowestReaderRepository extends PipelineRepository {
-    /** A count reads all partitions, and all open messages. */
-    private static final String IS_LARGE = """
-        select %s or exists (
+    /** A count reads all partitions and open messages. It gets their ids, or PostgreSQL might search the partitions of all queues. */
+    private static final String OF_SMALL_QUEUE = """
+        select array(select id from lockstep.partition where queue_id = q.id order by name limit %d) as ids
+        from (select ?::bigint as id) q
+        where not %s and not exists (
             select from lockstep.open_message
             where partition_id = (select id from lockstep.partition where queue_id = q.id and name = 'Default' limit 1)
-            order by consumer_group, message_offset offset 10000) as is_large
-        from lockstep.queue q where q.id = ?""".formatted(UnfinishedRepository.HAS_MANY_PARTITIONS);
+            order by consumer_group, message_offset offset 10000)"""
+        .formatted(UnfinishedRepository.FEW_PARTITIONS, UnfinishedRepository.HAS_MANY_PARTITIONS);
 
     private static final String LARGEST = """
 
@@ -74,8 +78,8 @@ public class SlowestReaderRepository extends PipelineRepository {
     /** For queues that are full but for expired messages: the offset before which all have expired, by partition. */
     private final Map<Long, Map<Long, Long>> firstLive = new ConcurrentHashMap<>();
 
-    boolean isLarge(long queueId) {
-        return select(IS_LARGE, row -> row.getBoolean("is_large"), queueId).first().orElse(false);
+    Optional<List<Long>> partitionsIfSmall(long queueId) {
+        return select(OF_SMALL_QUEUE, row -> Columns.longs(row, "ids"), queueId).first();
     }
 
     long largestBacklog(BacklogBound bound) {

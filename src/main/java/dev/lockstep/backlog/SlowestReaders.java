@@ -23,7 +23,7 @@ public class SlowestReaders implements FullQueues.Readers {
 
     @Override
     public OptionalLong countIfSmall(BacklogBound bound) {
-        return repository.isLarge(bound.queueId()) ? OptionalLong.empty() : OptionalLong.of(repository.largestBacklog(bound));
+        return repository.partitionsIfSmall(bound.queueId()).stream().mapToLong(ids -> repository.largestBacklog(bound, ids)).findAny();
     }
 
     @Override

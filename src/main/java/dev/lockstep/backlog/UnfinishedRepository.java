@@ -16,8 +16,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 @ApplicationScoped
 public class UnfinishedRepository extends PipelineRepository {
+    static final int FEW_PARTITIONS = 1000;
     /** Whether the queue {@code q} has so many partitions that a look at all of them would slow a call down. */
-    static final String HAS_MANY_PARTITIONS = "exists (select from lockstep.partition where queue_id = q.id order by name offset 1000)";
+    static final String HAS_MANY_PARTITIONS =
+        "exists (select from lockstep.partition where queue_id = q.id order by name offset " + FEW_PARTITIONS + ")";
     static final String AMONG = "p.id = any (?)";
 
     private static final String LARGE_QUEUE = """

@@ -25,10 +25,12 @@ public final class Cohorts {
 
     /** A partition that only the intake names so far is an empty one with a negative id. */
     private static final String QUEUES = """
-        with chosen_queue as materialized (
+        with asked_queue as not materialized (
+            select p.queue_id, p.has_window from (select id as queue_id, window_buffer > 0 as has_window from lockstep.queue) p where %s
+        ), chosen_queue as materialized (
             select p.queue_id, p.has_window,
                 array(select start_at from lockstep.consumer_group where queue_id = p.queue_id and mode <> 'all' order by 1) as starts
-            from (select id as queue_id, window_buffer > 0 as has_window from lockstep.queue) p where %s
+            from asked_queue p
         ), incoming as materialized (
             select coalesce((select p.id from lockstep.partition p where p.queue_id = i.queue_id and p.name = i.partition_name limit 1),
                 -min(i.id)) as id, i.queue_id, i.partition_name as name, count(*) as messages, min(i.pushed_at) as since
@@ -220,8 +222,10 @@ public final class Cohorts {
 
     private String cohorts(String ranks) {
         String cursors = isOfOneGroup ? "c.consumer_group = (select name from chosen_group)" : "true";
+        // PostgreSQL must see the id of a single queue, or it takes a small one for as large as the others
+        String ofQueue = queues.equals(Backlog.OF_QUEUE) ? " and p.queue_id in (select queue_id from asked_queue)" : "";
         return QUEUES.formatted(queues, hasIncoming) + (isOfOneGroup ? CHOSEN_GROUP : "")
-            + ALIKE.formatted(ranks, StoredMessages.count("p"), cursors, partitions, IS_PAUSED_OR_INCOMING, PROGRESS)
+            + ALIKE.formatted(ranks, StoredMessages.count("p"), cursors, partitions + ofQueue, IS_PAUSED_OR_INCOMING, PROGRESS)
             + (isOfOneGroup ? ONE_GROUP : ALL_GROUPS) + COHORT.formatted(split);
     }
 }

@@ -103,7 +103,10 @@ class OldInstallationIT {
     @Test
     @Order(2)
     void aFinishedPartitionCostsHotCallsNothingAndAllElseAFewLooks() throws IOException {
-        Map<String, Runnable> hot = Map.of("an order", OldInstallationIT::order, "a selector's peek", () -> deliverable("orders"));
+        node.bound("small", 1000);
+        Map<String, Runnable> hot = Map.of("an order", OldInstallationIT::order, "a selector's peek", () -> deliverable("orders"),
+            "a push to a small queue", () -> assertEquals(201, node.broker().push("small", "p", null, 1).status()),
+            "the depth of a small queue", () -> node.get("/api/v1/resources/queues/small/depth"));
         Map<String, Runnable> all = new TreeMap<>(hot);
         node.routes().forEach(route -> all.put(route, () -> node.visit(route)));
         node.periodicJobs().forEach(job -> all.put(job, () -> node.jobs().runOnce(job)));
