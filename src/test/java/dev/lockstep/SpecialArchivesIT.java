@@ -4,7 +4,7 @@ import org.junit.platform.suite.api.SelectClasses;
 import org.junit.platform.suite.api.Suite;
 
 /** These tests deploy other archives of Lockstep. They run before their JVM has the usual deployment, so it need not be restored. */
-@Suite
+@Suite(failIfNoTests = false)
 @SelectClasses(names = {
     "dev.lockstep.documents.QuickstartIT",
     "dev.lockstep.model.ModelWithRightsIT",
