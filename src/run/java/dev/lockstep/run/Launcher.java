@@ -121,20 +121,17 @@ public final class Launcher {
         if (ending) {
             throw new IllegalStateException("Stopped before the server had started");
         }
-        LocalPostgres embedded = null;
+        folder.forgetLastRun(home);
         if (postgres == null && settings.flag(Setting.EMBEDDED) && !settings.namesADatabase()) {
-            embedded = new LocalPostgres(Path.of(settings.text(Setting.DATA_DIR)), (int) settings.number(Setting.EMBEDDED_PORT),
+            LocalPostgres embedded = new LocalPostgres(Path.of(settings.text(Setting.DATA_DIR)), (int) settings.number(Setting.EMBEDDED_PORT),
                 (int) (settings.number(Setting.POOL_MAX) + SPARE_CONNECTIONS));
             command.use(embedded);
             postgres = embedded;
-        }
-        folder.forgetLastRun(home);
-        Process process = command.build(home, folder.path()).inheritIO().start();
-        server = process;
-        if (embedded != null) {
-            // the server needs some seconds before it connects to its database
+            // Lockstep would wait for its database, but an application's persistence unit fails without it
             embedded.start();
         }
+        Process process = command.build(home, folder.path()).inheritIO().start();
+        server = process;
         return process;
     }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.documents;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
@@ -78,8 +79,11 @@ class DistributionIT {
     void runsTheStepOfTheTutorialAndSendsClientsAwayBeforeItStops() throws Exception {
         addApplications();
         Process launcher = start("served", Map.of("LOCKSTEP_STOP_DELAY_S", "600", "LOCKSTEP_STATEMENT_TIMEOUT_MS", "45000"));
+        assertStartsTheDatabaseFirst(launcher);
         await().failFast(() -> !launcher.isAlive()).until(() -> Files.exists(home.resolve("standalone/deployments/lockstep.war.deployed")));
         await().until(() -> http.get("/health").status() == 200);
+        assertEquals(List.of(), Files.readAllLines(home.resolve("served.log")).stream().filter(line -> line.contains("Failed to start"))
+            .toList());
         Visitor visitor = Visitor.of(port);
         StockComparison comparison = new StockComparison(StockComparison.Server.ARCHIVE, visitor, home.resolve("served.log"));
         assertTrue(Files.readString(home.resolve("served.log")).contains("Lockstep is starting"));
@@ -178,6 +182,13 @@ class DistributionIT {
         assertTrue(started.startsWith("Lockstep listens on https://"), started);
         assertFalse(Files.readString(home.resolve("tls.log")).matches("(?s).*(Error processing Health|StopGate|Lockstep is starting).*"));
         assertEquals(installed, changeTimes());
+    }
+
+    /** The persistence unit of shop.war does not wait for it. */
+    private void assertStartsTheDatabaseFirst(Process launcher) {
+        await().failFast(() -> !launcher.isAlive())
+            .until(() -> launcher.children().anyMatch(child -> child.info().commandLine().orElse("").contains(StopNotice.FOLDER)));
+        assertDoesNotThrow(() -> new Socket("localhost", databasePort).close());
     }
 
     private void addApplications() {
