@@ -86,7 +86,9 @@ create table lockstep.cursor (
     start_offset bigint,
     seek_offset bigint,
     delayed_offset bigint,
-    since_retry smallint
+    since_retry smallint,
+    marks bigint[],
+    CHECK (marks IS NULL OR scanned IS NOT NULL AND ahead IS NULL) NOT VALID
 ) with (fillfactor=50, autovacuum_vacuum_scale_factor=0.05, autovacuum_vacuum_threshold=500);
 alter table lockstep.cursor replica identity full;
 CREATE INDEX cursor_of_group ON lockstep.cursor USING btree (partition_id, consumer_group, era);

@@ -91,7 +91,7 @@ class ClientPlainJobs implements PlainJobs {
     @Override
     public long left() {
         return bench.postgres().number("""
-            select sum(p.next_offset - 1 - c.committed - coalesce(c.ahead, 0)
+            select sum(p.next_offset - c.total_consumed
                 + (select count(*) from lockstep.open_message o where o.partition_id = p.id))
             from lockstep.queue q join lockstep.partition p on p.queue_id = q.id join lockstep.cursor c on c.partition_id = p.id
             where q.name = ?""", queue);

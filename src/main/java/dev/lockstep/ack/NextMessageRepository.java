@@ -4,6 +4,7 @@ import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.cursor.Cursors;
 import dev.lockstep.group.FilteredPartition;
 import dev.lockstep.group.MatchRepository;
+import dev.lockstep.group.SharedCursors;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.PipelineRepository;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -33,10 +34,10 @@ public class NextMessageRepository extends PipelineRepository {
         select from (select ?::bigint as partition_id, ?::text as consumer_group) a
         cross join lateral %s c
         cross join lateral %s p
-        where (select q.ordered from lockstep.queue q where q.id = p.queue_id) and c.ahead = 0 and not exists (
+        where (select q.ordered from lockstep.queue q where q.id = p.queue_id) and %s <= c.committed and not exists (
             select from lockstep.open_message o
             where o.partition_id = a.partition_id and o.consumer_group = a.consumer_group and o.message_offset >= p.log_start offset 0)"""
-        .formatted(Cursors.NEWEST, Newest.of("lockstep.partition", "id", "a.partition_id"));
+        .formatted(Cursors.NEWEST, Newest.of("lockstep.partition", "id", "a.partition_id"), SharedCursors.lastHandedOut("c"));
 
     private static final String FILTER = """
         select p.name, g.message_filter

@@ -5,6 +5,7 @@ import dev.lockstep.cursor.CursorState;
 import dev.lockstep.cursor.CursorState.Lease;
 import dev.lockstep.cursor.CursorWriteRepository;
 import dev.lockstep.cursor.OpenMessageWriteRepository;
+import dev.lockstep.cursor.WaitingJobRepository;
 import dev.lockstep.platform.contention.LockWait;
 import dev.lockstep.platform.database.DatabaseException;
 import dev.lockstep.platform.database.DatabaseFailure;
@@ -38,6 +39,8 @@ public class PartitionControlService {
     private CursorRepository cursors;
     @Inject
     private NextMessageRepository nextMessages;
+    @Inject
+    private WaitingJobRepository waitingJobs;
     @Inject
     private AckNotifier notifier;
 
@@ -110,12 +113,19 @@ public class PartitionControlService {
         }
         if (!locked.cursor().isShared()) {
             passOthers(locked, ack);
+        } else if (waitingJobs.openFirst(locked.key(), beforeFirstOpen(locked.state(), ack))) {
+            locked = lock(caller, ack);
         }
         AckDecision decision = AckDecision.skip(caller.tenant(), ack, reason == null ? "" : reason, locked.state(), locked.changes());
         if (!decision.results().get(0).outcome().isSuccess()) {
             throw notNext();
         }
         write(locked, List.of(decision));
+    }
+
+    private static List<Long> beforeFirstOpen(AckState state, Ack ack) {
+        long open = state.open(ack).stream().mapToLong(AckState.Open::offset).min().orElse(Long.MAX_VALUE);
+        return state.found(ack).stream().map(AckState.FoundMessage::offset).filter(offset -> offset < open).toList();
     }
 
     /** Moves an ordered cursor over what is not for its group, as a pop would, but no further than to the acked message. */

@@ -2,6 +2,7 @@ package dev.lockstep.backlog;
 
 import dev.lockstep.group.Backlog;
 import dev.lockstep.group.Cohorts;
+import dev.lockstep.group.SharedCursors;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Conditions;
 import dev.lockstep.platform.database.PipelineRepository;
@@ -19,15 +20,28 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 @ApplicationScoped
 public class SlowestReaderRepository extends PipelineRepository {
-    /** A count reads all partitions and open messages. It gets their ids, or PostgreSQL might search the partitions of all queues. */
+    private static final String OVERTAKEN = SharedCursors.overtaken("c", "p.log_start - 1", "");
+
+    /**
+     * A count reads all partitions and open messages, and the messages between a cursor's marks or among gaps. It gets the ids of the
+     * partitions, or PostgreSQL might search those of all queues.
+     */
     private static final String OF_SMALL_QUEUE = """
         select array(select id from lockstep.partition where queue_id = q.id order by name limit %d) as ids
         from (select ?::bigint as id) q
         where not %s and not exists (
             select from lockstep.open_message
             where partition_id = (select id from lockstep.partition where queue_id = q.id and name = 'Default' limit 1)
-            order by consumer_group, message_offset offset 10000)"""
-        .formatted(UnfinishedRepository.FEW_PARTITIONS, UnfinishedRepository.HAS_MANY_PARTITIONS);
+            order by consumer_group, message_offset offset 10000) and not exists (
+            select from (select * from lockstep.partition where queue_id = q.id and name = 'Default' limit 1) p
+            cross join lateral (select * from lockstep.cursor where partition_id = p.id and marks is not null offset 0) c
+            cross join lateral (
+                select from %s union all select from %s
+                union all
+                select from lockstep.message m where m.partition_id = p.id and m.message_offset > %s and m.message_offset < p.swept_end) m
+            offset 10000)"""
+        .formatted(UnfinishedRepository.FEW_PARTITIONS, UnfinishedRepository.HAS_MANY_PARTITIONS, OVERTAKEN,
+            SharedCursors.early("c", "p.log_start - 1", ""), SharedCursors.defaultMark("c"));
 
     private static final String LARGEST = """
 
@@ -55,9 +69,11 @@ public class SlowestReaderRepository extends PipelineRepository {
                                       offset 0) m
                   where o.partition_id = p.id and o.consumer_group = r.consumer_group and %1$s
                   union all
-                  select from lockstep.message m
-                  where m.partition_id = p.id and m.message_offset >= greatest(r.next_read, c.committed + 1, w.first) and %1$s
-                    and (m.priority is null or m.message_offset > coalesce(c.scanned, -1))
+                  select from (select m.message_offset, m.expires_at from %2$s
+                               union all
+                               select m.message_offset, m.expires_at from lockstep.message m
+                               where m.partition_id = p.id and m.message_offset >= greatest(r.next_read, %3$s + 1, w.first) and %4$s) m
+                  where %1$s
                     and coalesce((select m.message_offset < v.first_offset or m.message_offset = any (v.matches)
                                   from lockstep.filter_verdict v
                                   where v.queue_id = p.queue_id and v.consumer_group = r.consumer_group and v.partition_id = p.id
@@ -70,7 +86,9 @@ public class SlowestReaderRepository extends PipelineRepository {
               left join lateral (select * from lockstep.cursor where partition_id = p.id and consumer_group = r.consumer_group limit 1) c
                   on true
               left join unnest(?, ?) as w (id, first) on w.id = p.id
-              group by r.consumer_group) readers""".formatted(IS_LIVE);
+              group by r.consumer_group) readers""".formatted(IS_LIVE,
+            SharedCursors.overtaken("c", "greatest(p.log_start, w.first) - 1", "and coalesce(m.only_group = c.consumer_group, true)"),
+            SharedCursors.defaultMark("c"), SharedCursors.isAfterMark("c", "m"));
 
     private record Largest(long messages, boolean mayExpire) {
     }

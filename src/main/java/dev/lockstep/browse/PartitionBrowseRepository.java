@@ -69,7 +69,8 @@ public class PartitionBrowseRepository extends PipelineRepository {
         join part p on p.id = b.partition_id
         join lockstep.queue q on q.id = b.queue_id
         left join lockstep.cursor c on c.partition_id = b.partition_id and c.consumer_group = b.consumer_group
-        left join lockstep.message m on m.partition_id = b.partition_id and m.message_offset = b.next_read and b.unsettled > 0
+        left join lateral (select * from lockstep.message where partition_id = b.partition_id and message_offset = b.next_read offset 0) m
+            on b.unsettled > 0
         left join lockstep.failed_attempt f on f.partition_id = b.partition_id and f.consumer_group = b.consumer_group
             and (f.message_offset = b.next_read or f.message_offset > b.next_read and c.retries_used > 0)
         cross join lateral (

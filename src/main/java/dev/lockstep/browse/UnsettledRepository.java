@@ -2,6 +2,7 @@ package dev.lockstep.browse;
 
 import dev.lockstep.browse.DeliveryStatus.State;
 import dev.lockstep.browse.DeliveryStatusRepository.Pair;
+import dev.lockstep.cursor.Cursors;
 import dev.lockstep.group.AtWork;
 import dev.lockstep.group.Backlog;
 import dev.lockstep.group.Cohorts;
@@ -9,6 +10,7 @@ import dev.lockstep.group.FilteredPartition;
 import dev.lockstep.group.MatchRepository;
 import dev.lockstep.group.MatchRun;
 import dev.lockstep.group.Retries;
+import dev.lockstep.group.SharedCursors;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.RowReader;
@@ -40,7 +42,7 @@ public class UnsettledRepository extends PipelineRepository {
 
     private static final String PLACES = """
 
-        select b.partition_id, b.partition, b.is_shared, b.next_read, b.committed, p.next_offset, g.message_filter,
+        select b.partition_id, b.partition, b.is_shared, b.next_read, b.after_mark, p.next_offset, g.message_filter,
           case when b.lease_id is not null then (select max(c.lease_end) + 1 from lockstep.cursor c
             where c.partition_id = b.partition_id and c.consumer_group = b.consumer_group) end as behind_lease
         from backlog b
@@ -51,10 +53,20 @@ public class UnsettledRepository extends PipelineRepository {
         limit ?""";
 
     private static final String OPEN = """
-        select o.message_offset from lockstep.open_message o
-        where o.partition_id = ? and o.consumer_group = ? and o.message_offset >= ? and o.message_offset < ? and %s
-        order by o.message_offset
+        select n.message_offset
+        from (select ?::bigint as partition_id, ?::text as consumer_group, ?::bigint as first, ?::bigint as until, ?::bigint as most) a
+        cross join lateral (
+            (select o.message_offset from lockstep.open_message o
+             where o.partition_id = a.partition_id and o.consumer_group = a.consumer_group
+               and o.message_offset >= a.first and o.message_offset < a.until and %s
+             order by o.message_offset limit a.most)
+            %s) n
+        order by n.message_offset
         limit ?""";
+
+    private static final String WITH_OVERTAKEN = "union all select m.message_offset from %s c cross join lateral %s".formatted(
+        Cursors.NEWEST,
+        SharedCursors.overtaken("c", "a.first - 1", "and m.message_offset + 0 < a.until order by m.message_offset + 0 limit a.most"));
 
     private static final String STORED = """
         select m.message_offset from lockstep.message m
@@ -83,7 +95,7 @@ public class UnsettledRepository extends PipelineRepository {
         Kind(State state, String count, String isOpen) {
             this.state = state;
             this.places = PLACES.formatted(count);
-            this.open = OPEN.formatted(isOpen);
+            this.open = OPEN.formatted(isOpen, state == State.WAITING ? WITH_OVERTAKEN : "");
         }
     }
 
@@ -112,7 +124,7 @@ public class UnsettledRepository extends PipelineRepository {
         }
     }
 
-    /** Offsets of a partition that may have the state: among its open messages, or in its log. */
+    /** Offsets of a partition that may have the state: among its open and overtaken messages, or in its log. */
     private record Range(long partitionId, @Nullable FilteredPartition filtered, boolean isOfOpen, long first, long end) {
     }
 
@@ -144,7 +156,7 @@ public class UnsettledRepository extends PipelineRepository {
         long first = row.getLong("next_read");
         long end = row.getLong("next_offset");
         if (row.getBoolean("is_shared")) {
-            long behindCursor = Math.max(first, row.getLong("committed") + 1);
+            long behindCursor = Math.max(first, row.getLong("after_mark"));
             return kind != Kind.WAITING ? List.of(new Range(id, null, true, first, end))
                 : List.of(new Range(id, null, true, first, behindCursor), new Range(id, filtered, false, behindCursor, end));
         }
@@ -192,7 +204,7 @@ public class UnsettledRepository extends PipelineRepository {
                 Pipeline pipeline = new Pipeline();
                 RowReader<Long> offset = row -> row.getLong("message_offset");
                 Rows<Long> some = range.isOfOpen()
-                    ? pipeline.query(kind.open, offset, range.partitionId(), group, first, range.end(), wanted)
+                    ? pipeline.query(kind.open, offset, range.partitionId(), group, first, range.end(), wanted, wanted)
                     : pipeline.query(STORED, offset, range.partitionId(), first, range.end(), wanted);
                 run(pipeline);
                 return new MatchRun(some.list(), some.count() < wanted ? range.end() : some.list().get(wanted - 1) + 1);

@@ -52,6 +52,8 @@ public class Cursor {
     private Long scanned;
     private Long ahead;
     private Instant nextDue;
+    /** How far a shared cursor has handed out each priority; see {@code SharedCursors}. */
+    private long[] marks;
     /** How many jobs a shared cursor has handed out since the last retry; see {@code Turns}. */
     private Short sinceRetry;
     /** How often the row was updated; a trigger counts. */

@@ -31,6 +31,10 @@ public class MatchCountRepository extends PipelineRepository {
     private static final long MAX_MESSAGES = 2000;
     private static final long MAX_COST = 8L * 1024 * 1024;
 
+    private static final String VERDICTS = """
+        select first_offset, end_offset from lockstep.filter_verdict
+        where queue_id = g.queue_id and consumer_group = g.name and partition_id = p.id""";
+
     /** Partitions with messages that have no verdict, or with verdicts that the group has passed. After a seek back it begins anew. */
     private static final String OUTDATED = """
         select q.tenant, g.queue_id, q.name as queue, p.id, p.name as partition, g.name as consumer_group, g.message_filter,
@@ -43,11 +47,12 @@ public class MatchCountRepository extends PipelineRepository {
         left join lateral %s c on true
         cross join lateral (select %s as next_read offset 0) n
         cross join lateral (
-          select min(first_offset) as first, min(end_offset) as first_end, max(end_offset) as last_end from lockstep.filter_verdict
-          where queue_id = g.queue_id and consumer_group = g.name and partition_id = p.id) v
+          select min(first_offset) as first, min(end_offset) as first_end, max(end_offset) as last_end
+          from ((%3$s order by end_offset limit 1) union all (%3$s order by end_offset desc limit 1)) ends) v
         where g.message_filter is not null
           and (greatest(v.last_end, n.next_read) < p.next_offset or v.first > n.next_read or v.first_end <= n.next_read)
-        """.formatted(Newest.narrow("lockstep.cursor", "partition_id, consumer_group", "p.id, g.name", "committed"), Backlog.NEXT_READ);
+        """.formatted(Newest.narrow("lockstep.cursor", "partition_id, consumer_group", "p.id, g.name", "committed"), Backlog.NEXT_READ,
+            VERDICTS);
     /** By chance, so that busy partitions do not keep others from their turn. */
     private static final String SOME = OUTDATED + "%s order by random() limit " + MAX_PARTITIONS;
     private static final String FILTERED = """

@@ -151,9 +151,9 @@ public class MatchRepository extends PipelineRepository {
             }
             NavigableSet<Long> open = new TreeSet<>(offsets);
             long end = open.last() + 1;
-            MatchRun recorded = verdicts.read(place, open.first(), end, end - open.first(), MANY_ROWS);
-            List<Long> found = new ArrayList<>(recorded.offsets().stream().filter(open::contains).toList());
-            open.headSet(recorded.end()).clear();
+            Map<Long, Boolean> recorded = verdicts.read(place, open);
+            List<Long> found = new ArrayList<>(open.stream().filter(offset -> recorded.getOrDefault(offset, false)).toList());
+            open.removeAll(recorded.keySet());
             cost += (long) COST_OF_RECORDED * (offsets.size() - open.size());
             Instant payloadsUntil = open.isEmpty() ? null : loadFilters();
             while (!open.isEmpty()) {

@@ -8,7 +8,10 @@ import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -34,6 +37,12 @@ public class VerdictRepository extends PipelineRepository {
                 where m.partition_id = filter_verdict.partition_id and m.message_offset = n and m.only_group = '%s' offset 0)
             limit ?) as matches
         from %s and end_offset > ? order by end_offset limit ?""".formatted(CancellationRepository.NO_GROUP, ROWS);
+    private static final String READ_SOME = """
+        select j.message_offset, j.is_match and not exists (select from lockstep.message m
+            where m.partition_id = a.partition_id and m.message_offset = j.message_offset and m.only_group = '%s' offset 0) as is_match
+        from (select ?::bigint as queue_id, ?::text as consumer_group, ?::bigint as partition_id) a cross join lateral (%s) j
+        where j.is_match is not null"""
+        .formatted(CancellationRepository.NO_GROUP, on("unnest(?) as m (message_offset)", "a.queue_id", "a"));
     private static final String FORGET = "delete from " + ROWS + " and end_offset <= ?";
     private static final String FORGET_UNLESS_CONTINUED =
         "delete from %1$s and ? <> (select end_offset from %1$s order by end_offset desc limit 1)".formatted(ROWS);
@@ -42,6 +51,25 @@ public class VerdictRepository extends PipelineRepository {
         values (?, ?, ?, ?, ?, ?)""";
 
     private record Recorded(long first, long end, List<Long> matches) {
+    }
+
+    /**
+     * A query that gives each {@code message_offset} of the rows {@code m} its verdict {@code is_match}, or null. They may lie far apart.
+     * It unpacks each list of matches once, and {@code width_bucket} searches it by bisection.
+     */
+    static String on(String messages, String queueId, String cursor) {
+        String rows = """
+            lockstep.filter_verdict v
+            where v.queue_id = %1$s and v.consumer_group = %2$s.consumer_group and v.partition_id = %2$s.partition_id"""
+            .formatted(queueId, cursor);
+        return """
+            select x as message_offset,
+                case when x >= v.first_offset then v.matches[width_bucket(x, v.matches)] is not distinct from x end as is_match
+            from (select (select v.end_offset from %2$s and v.end_offset > m.message_offset order by v.end_offset limit 1) as end_offset,
+                      array_agg(m.message_offset) as offsets
+                  from %1$s group by 1) w
+            left join lateral (select v.first_offset, v.matches[:] as matches from %2$s and v.end_offset = w.end_offset offset 0) v on true
+            cross join unnest(w.offsets) x""".formatted(messages, rows);
     }
 
     /** Waits until nobody else judges the partition. Returns whether verdicts may be added: not if the group changes meanwhile. */
@@ -71,6 +99,14 @@ public class VerdictRepository extends PipelineRepository {
             }
         }
         return new MatchRun(matches, at).atMost(wanted);
+    }
+
+    /** For those of the offsets that have a verdict, whether they match. */
+    Map<Long, Boolean> read(FilteredPartition place, Collection<Long> offsets) {
+        Map<Long, Boolean> verdicts = new TreeMap<>();
+        select(READ_SOME, row -> verdicts.put(row.getLong("message_offset"), row.getBoolean("is_match")), place.queueId(), place.group(),
+            place.partitionId(), SqlArray.bigints(offsets));
+        return verdicts;
     }
 
     /** Needs the turn. A run that does not continue the others, as after a seek, replaces them. */

@@ -92,7 +92,8 @@ public class StatisticsRepository extends PipelineRepository {
                        select (extract(epoch from least(min(case when o.lease_id is null then o.due_at else b.last_consumed_at end),
                            case when count(*) < b.unsettled then (
                                select m.created_at from lockstep.message m
-                               where m.partition_id = b.partition_id and m.message_offset = greatest(b.committed + 1, b.next_read)) end
+                               where m.partition_id = b.partition_id and m.message_offset >= b.first_undelivered
+                               order by m.message_offset limit 1) end
                            )) * 1000000)::bigint
                        from lockstep.open_message o
                        where o.partition_id = b.partition_id and o.consumer_group = b.consumer_group and o.message_offset >= b.next_read)

@@ -7,7 +7,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Where retention deletes settled messages of a work queue behind one that is not settled.
  *
- * @param end the first offset that is too young, or that some group has not been handed yet
+ * @param end the first offset that is too young, or from which on some group has been handed nothing
  * @param sweptEnd the messages before it were looked at before, and those that are still there were not settled then
  * @param revisitFrom where to go on looking at these again
  */

@@ -44,7 +44,8 @@ public class StorageRepository extends PipelineRepository {
         select q.tenant, q.name, sum(s.bytes)::bigint as bytes,
                bool_or(lockstep.retention_age(q.retention_enabled, q.retention_seconds, q.completed_retention_seconds,
                                               q.max_wait_time_seconds) is null
-                   and exists (select from lockstep.cursor c where c.partition_id = p.id and c.committed >= p.log_start)) as keeps_settled
+                   and exists (select from lockstep.cursor c where c.partition_id = p.id
+                               and (c.committed >= p.log_start or c.marks is not null))) as keeps_settled
         from (select partition_id, %s group by partition_id) s
         join lockstep.partition p on p.id = s.partition_id
         join lockstep.queue q on q.id = p.queue_id

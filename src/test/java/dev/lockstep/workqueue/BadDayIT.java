@@ -245,29 +245,22 @@ class BadDayIT {
 
     @ParameterizedTest
     @CsvSource({"4, ''", "2, ''", "4, data exists"})
-    void aBacklogOfLowJobsStartsBeforeItIsCopiedAndYieldsToALaterJob(int priority, String filter) {
+    void aBacklogOfLowJobsStartsAtOnceAndYieldsToALaterJob(int priority, String filter) {
         pushLow();
 
         assertEquals(nCopies(10, "1"), payloads(queue.pop("batch", 10, "where", filter)));
-        assertEquals(5000, open("true"));
+        assertEquals(10, open("true"));
         queue.push("later", "priority", priority);
         assertEquals(List.of("later", "1"), payloads(List.of(queue.one(), queue.one())));
         assertEquals(18_001, queue.depth("g"));
     }
 
-    /** Otherwise a more urgent job would have to wait for the whole copy, however late it came. */
+    /** After a failover to a standby that was behind, new messages get the offsets of the lost ones. The later pop is lost too. */
     @Test
-    void aBacklogOfLowJobsIsCopiedWhileItsFirstJobsRun() {
-        pushLow();
-
-        Awaitility.await().until(() -> queue.pop().size() == 1 && open("true") >= 10_000);
-    }
-
-    /** After a failover to a standby that was behind, new messages get the offsets of the lost ones. */
-    @Test
-    void aUsualJobIsFoundWhereANodeRemembersALowOne() {
+    void aUsualJobIsFoundWhereANodeHasSeenALowOne() {
         pushLow();
         queue.one();
+        database.execute("delete from lockstep.cursor" + OF_QUEUE, queue.name());
         database.execute("update lockstep.message set priority = null, payload = '4', message_id = gen_random_uuid()" + OF_QUEUE
             + " and message_offset = 17999", queue.name());
 
@@ -297,7 +290,7 @@ class BadDayIT {
 
         assertEquals(nCopies(10, "7"), payloads(queue.pop("batch", 10, "where", filter)));
         assertEquals(nCopies(10, "7"), payloads(queue.pop("batch", 10)));
-        assertTrue(open("true") <= 5000, "the second pop has copied nothing");
+        assertEquals(20, open("true"));
 
         queue.push("9", "priority", 9);
         List<String> rest = drain(1500);

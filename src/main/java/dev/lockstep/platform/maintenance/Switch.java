@@ -32,7 +32,9 @@ public enum Switch {
     /** The same for data format 7. */
     FORMAT_7_NODES(false, null),
     /** The same for data format 8. */
-    FORMAT_8_NODES(false, null);
+    FORMAT_8_NODES(false, null),
+    /** The same for data format 9. */
+    FORMAT_9_NODES(false, null);
 
     private final boolean isOnByDefault;
     private final ErrorCode whenOff;

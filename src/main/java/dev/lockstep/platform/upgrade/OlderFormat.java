@@ -2,6 +2,7 @@ package dev.lockstep.platform.upgrade;
 
 import dev.lockstep.platform.maintenance.Switch;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -15,7 +16,8 @@ public enum OlderFormat {
     FIVE(26, "5@", Switch.FORMAT_5_NODES),
     SIX(33, "6@", Switch.FORMAT_6_NODES),
     SEVEN(35, "7@", Switch.FORMAT_7_NODES),
-    EIGHT(39, "8@", Switch.FORMAT_8_NODES);
+    EIGHT(39, "8@", Switch.FORMAT_8_NODES),
+    NINE(42, "9@", Switch.FORMAT_9_NODES);
 
     private static final Pattern UUID = Pattern.compile("[0-9a-f-]{36}");
 

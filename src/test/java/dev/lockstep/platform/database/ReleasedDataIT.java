@@ -190,7 +190,7 @@ class ReleasedDataIT {
     }
 
     private void clientsGoOn() {
-        assertEquals(9, http.get("/health").json().get("dataFormat").asInt());
+        assertEquals(10, http.get("/health").json().get("dataFormat").asInt());
         timersAndBufferedPushesArriveDecrypted();
         theGroupKeepsPositionsLeasesAndRetries();
         keysKeepTheirVersions();
