@@ -62,6 +62,17 @@ class ReturningJobsIT {
         assertEquals(List.of("bwwl", "bwwl", "bwwl"), ordersAtLowDefaultAndHighPriority(way, Map.of("jms-timestamp", "1")));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {4, 7})
+    void jobsOfJmsKeepTheirOrderHoweverOftenEachComesBack(int priority) {
+        queue.pushAll(List.of("a", "b", "c", "d"), "priority", priority, "headers", Map.of("jms-timestamp", "1"));
+        List<JsonNode> jobs = queue.pop("batch", 3);
+        List.of(1, 0, 2).forEach(one -> bringBack(jobs.get(one), Way.ACK_FAILED));
+        bringBack(queue.one(), Way.ACK_RETRY);
+
+        assertEquals("abcd", drainSingly());
+    }
+
     @Test
     void similarHeadersMakeNoJobOfJms() {
         assertEquals("wwbl", order(Way.ACK_RETRY, 7, Map.of("x-jms-timestamp", "jms-timestamp", "copy", "{\"jms-timestamp\":\"1\"}")));
@@ -138,7 +149,7 @@ class ReturningJobsIT {
     void aJobGoesBehindABacklogThatNoPopHasRead() {
         queue.push("b", "priority", 7);
         JsonNode job = queue.one();
-        queue.pushAll(nCopies(SharedCursorReadRepository.MAX_RANKED + 1, "w"), "priority", 7);
+        queue.pushAll(nCopies(5001, "w"), "priority", 7);
         bringBack(job, Way.ACK_RETRY);
 
         assertEquals(List.of("w"), payloads(queue.pop()));
