@@ -7,6 +7,7 @@ import static dev.lockstep.model.ServedQueue.ok;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.model.Pusher.Way;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -110,6 +111,23 @@ enum Action {
         depth.path("partitions").forEach(one -> pending.put(one.path("partition").asText(), one.path("pending").asLong()));
         history.log("%s: depth -> %s", group, pending);
         history.tell(model -> model.readers(group).forEach(reader -> reader.depth(pending.getOrDefault(reader.name, 0L))));
+        if (history.queue.wire.needsPriorities()) {
+            listUnsettled(history, group);
+        }
+    }
+
+    private static void listUnsettled(History history, String group) {
+        List<Long> offsets = new ArrayList<>();
+        for (String state : List.of("waiting", "running", "retrying")) {
+            for (JsonNode one : ok(history.queue.get("resources/queues/" + history.queue.name + "/unsettled",
+                    Map.of("group", group, "state", state, "limit", 200))).path("messages")) {
+                if (one.path("partition").asText().equals(Model.DEFAULT)) {
+                    offsets.add(one.path("offset").asLong());
+                }
+            }
+        }
+        history.log("%s: the lists of unsettled jobs have %s", group, offsets);
+        history.tell(model -> model.readers(group).filter(reader -> reader.shared).forEach(reader -> reader.listed(offsets)));
     }
 
     /** Lists the delayed messages, and runs or cancels one. */

@@ -26,10 +26,10 @@ import java.util.stream.LongStream;
 final class Histories {
     private static final boolean LONG = Boolean.getBoolean("model.long");
     private static final Long SEED = Long.getLong("model.seed");
-    private static final int STEPS = Integer.getInteger("model.steps", LONG ? 200 : 80);
+    static final int STEPS = Integer.getInteger("model.steps", LONG ? 200 : 80);
     private static final boolean SHRINKS = Boolean.getBoolean("model.shrink");
     private static final int SEEDS_OF_POPS = Tier.isQuick() ? 12 : 24;
-    private static final int AT_ONCE = 6;
+    static final int AT_ONCE = 6;
 
     private Histories() {}
 
@@ -49,11 +49,9 @@ final class Histories {
 
     private static List<String> failures(Consumers consumers, boolean withFunctions, boolean withRights)
             throws InterruptedException, ExecutionException {
-        long first = SEED == null ? 1 : SEED;
         int usual = consumers == Consumers.POPS && !withRights ? SEEDS_OF_POPS : 6;
-        int seeds = Integer.getInteger("model.seeds", SEED != null ? 1 : LONG ? 200 : usual);
         Function<String, Wire> wire = queue -> Wire.toTestServer(queue, withRights);
-        List<Callable<Optional<String>>> runs = LongStream.range(first, first + seeds)
+        List<Callable<Optional<String>>> runs = seeds(usual)
             .<Callable<Optional<String>>>mapToObj(seed -> () -> failure(seed, STEPS, consumers, wire)).toList();
         ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
         useFunctions(withFunctions);
@@ -67,6 +65,11 @@ final class Histories {
             threads.shutdown();
             useFunctions(true);
         }
+    }
+
+    static LongStream seeds(int usual) {
+        long first = SEED == null ? 1 : SEED;
+        return LongStream.range(first, first + Integer.getInteger("model.seeds", SEED != null ? 1 : LONG ? 200 : usual));
     }
 
     private static void useFunctions(boolean on) {

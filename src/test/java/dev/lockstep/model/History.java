@@ -69,6 +69,9 @@ final class History {
         if (queue.wire.isFaulty()) {
             features.add(Feature.BUNDLES);
         }
+        if (queue.wire.needsPriorities()) {
+            features.add(Feature.PRIORITIES);
+        }
         for (Action action : Action.values()) {
             for (int i = has(action) ? action.weight : 0; i > 0; i--) {
                 actions.add(action);
@@ -137,7 +140,7 @@ final class History {
         List<String> groups = dice.of(List.of(Model.NO_GROUP), List.of(Model.FILTERED), List.of(Model.PLAIN, Model.FILTERED),
             List.of(Model.NO_GROUP, Model.PLAIN, Model.FILTERED));
         Filter filter = dice.of(Filter.values());
-        boolean ordered = dice.percent(40);
+        boolean ordered = dice.percent(40) && !queue.wire.needsPriorities();
         long dedupWindow = dice.dedupWindow();
         int retryLimit = dice.below(3);
         Map<String, Object> options = fields("ordered", ordered, "dedupWindowSeconds", dedupWindow * 60,
@@ -152,6 +155,7 @@ final class History {
             model.groups = groups;
             model.lateGroup = queue.lateGroup;
             model.filter = filter;
+            model.hasReleasedNode = queue.wire.hasReleasedNode();
             model.ordered = ordered;
             model.dedupWindow = dedupWindow;
             model.retryLimit = retryLimit;

@@ -33,6 +33,7 @@ final class Model {
     long dedupWindow;
     boolean hasChangedWindow;
     boolean backsOff;
+    boolean hasReleasedNode;
     int retryLimit;
     int maxDeliveries;
     long delayedProcessing;

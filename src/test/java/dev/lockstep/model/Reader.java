@@ -111,6 +111,12 @@ final class Reader {
         require(pending >= open.size() && pending <= most, "the depth of %s is %d, not %d to %d", name, pending, open.size(), most);
     }
 
+    /** An expired message is listed until a pop has filed it. */
+    void listed(List<Long> offsets) {
+        List<Long> owed = offsets.stream().filter(offset -> owes(offset) || unfiled().noneMatch(one -> one.offset() == offset)).toList();
+        require(owed.size() == open.size() && owed.containsAll(open.keySet()), "%s are listed, not %s", offsets, open.keySet());
+    }
+
     // -- what happens by itself --------------------------------------------------------------------------
 
     void add(Message message) {

@@ -2,10 +2,13 @@ package dev.lockstep.released;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.client.LockstepClient;
+import dev.lockstep.model.UpgradeHistories;
+import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.TestDatabase;
 import java.net.URI;
@@ -13,12 +16,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -36,7 +41,7 @@ class RollingUpgradeBeforeRelease {
     private final AtomicInteger sent = new AtomicInteger();
     private final List<RuntimeException> failedSends = new CopyOnWriteArrayList<>();
 
-    /** 1.4.0 is the latest release with an older format, and its upgrade locks the tables of running jobs. */
+    /** Both upgrades lock tables that running jobs use. */
     static Stream<Release> releases() {
         return Stream.of(Release.V1_4_0, Release.latest());
     }
@@ -52,6 +57,8 @@ class RollingUpgradeBeforeRelease {
             assertEquals(release.toString(), versionOf(firstOld.start()));
             secondOld.start();
             startPrograms(release, firstOld, secondOld, firstNew, secondNew);
+            BulkImport bulk = new BulkImport(firstOld, database);
+            bulk.work(firstOld, secondOld);
             awaitProgress();
 
             firstOld.stop();
@@ -62,17 +69,32 @@ class RollingUpgradeBeforeRelease {
             }
             awaitProgress();
             assertEquals(200, secondOld.http().get("/health").status());
-            assertEquals(release == Release.V1_4_0, isUpgradeUnderWay());
+            assertTrue(isUpgradeUnderWay());
+            bulk.work(firstNew, secondOld);
+            bulk.work(secondOld, firstNew);
+            assertFalse(bulk.hasMarks());
 
             secondOld.stop();
             secondNew.start();
             await("the end of the upgrade").atMost(ResultQueue.PATIENCE).pollInterval(Duration.ofSeconds(1))
                 .until(() -> !isUpgradeUnderWay());
             awaitProgress();
+            bulk.work(firstNew, secondNew);
+            assertTrue(bulk.hasMarks());
+            bulk.assertFinishes(secondNew);
             assertAllFinish(release);
         } finally {
             sender.shutdownNow();
             programs.forEach(ReleasedProgram::close);
+        }
+    }
+
+    @Test
+    void anOldAndANewNodeAgreeWithTheModel() throws Exception {
+        Path war = LockstepArchive.fileWith(Path.of(System.getProperty("test.war")), "dev.lockstep.model", "dev.lockstep.testing");
+        try (ServerProcess old = ServerProcess.builtIn(Release.V1_6_0.buildServer(), "model-old").on(database).start();
+             ServerProcess upgraded = ServerProcess.named("model-new").running(war).on(database).start()) {
+            new UpgradeHistories(upgraded.http(), database, Optional.of(old)).compare(24);
         }
     }
 
