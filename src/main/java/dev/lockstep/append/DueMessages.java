@@ -3,6 +3,7 @@ package dev.lockstep.append;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.error.StoppedBean;
 import dev.lockstep.platform.job.PeriodicJob.Run;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -43,7 +44,7 @@ public final class DueMessages {
 
     /** Which messages a failure concerns. */
     public enum Scope {
-        /** All: the database is unavailable or full. */
+        /** All: the database is unavailable or full, or the node is stopping. */
         DATABASE,
         /** Those of the transaction, for a moment: something that they need is locked. */
         MOMENT,
@@ -51,6 +52,9 @@ public final class DueMessages {
         MESSAGE;
 
         public static Scope of(Throwable failure) {
+            if (StoppedBean.caused(failure)) {
+                return DATABASE;
+            }
             return switch (DatabaseFailure.of(failure)) {
                 case DISCONNECTED, POOL_EXHAUSTED, DISK_FULL, OUTCOME_UNKNOWN -> DATABASE;
                 case CONTENTION, LOCKED, DEADLINE, MEMORY_EXHAUSTED -> MOMENT;

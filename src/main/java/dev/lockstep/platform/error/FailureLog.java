@@ -20,6 +20,10 @@ public final class FailureLog {
 
     /** @param where distinguishes this failure from others of its kind */
     public void add(String where, Throwable why) {
+        if (StoppedBean.caused(why)) {
+            log.log(System.Logger.Level.DEBUG, what + ": the application is stopping", why);
+            return;
+        }
         long all = count.incrementAndGet();
         long last = loggedAt.get();
         long now = System.nanoTime();

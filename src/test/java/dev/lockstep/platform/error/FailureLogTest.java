@@ -3,6 +3,7 @@ package dev.lockstep.platform.error;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.append.DueMessages.Scope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.ResourceBundle;
@@ -25,7 +26,7 @@ class FailureLogTest {
 
         @Override
         public void log(Level level, ResourceBundle bundle, String message, Throwable thrown) {
-            lines.add(message);
+            lines.add(level == Level.DEBUG ? "debug" : message);
         }
 
         @Override
@@ -58,5 +59,28 @@ class FailureLogTest {
             }
         }
         assertEquals(Stream.of("pop", "push", "22003", "22008").map("it failed: %s (1 so far)"::formatted).toList(), lines.lines);
+    }
+
+    /** Has the name of WildFly's exception. */
+    private static final class ComponentIsStoppedException extends IllegalStateException {
+        private static final long serialVersionUID = 1;
+    }
+
+    @Test
+    void aStoppedBeanCausesNoWarningAndHidesNone() {
+        Lines lines = new Lines();
+        FailureLog failures = new FailureLog(lines, "it failed");
+
+        failures.add("stop", new ComponentIsStoppedException());
+        failures.add("stop", new RuntimeException(new ComponentIsStoppedException()));
+        failures.add("row", new IllegalStateException());
+
+        assertEquals(List.of("debug", "debug", "it failed: row (1 so far)"), lines.lines);
+    }
+
+    @Test
+    void aStoppedBeanIsNotTheFaultOfADueMessage() {
+        assertEquals(Scope.DATABASE, Scope.of(new ComponentIsStoppedException()));
+        assertEquals(Scope.MESSAGE, Scope.of(new IllegalStateException()));
     }
 }
