@@ -21,10 +21,12 @@ final class OutageFilter implements Filter {
     /** WildFly's pool has discarded a connection as it was handed out. That has other reasons too, so it begins no outage. */
     private static final String DISCARDED = "IJ000457.*state=DESTROYED";
     private static final Pattern WAS_DISCARDED = Pattern.compile(DISCARDED);
+    /** Payara's heading for any failed call of an EJB. The exception follows in an entry of its own. */
+    private static final String FAILED_CALL = "AS-EJB-00056|A system exception occurred during an invocation on EJB";
     /** Entries without an exception: of Hibernate, the driver, the transaction manager and Lockstep. */
     private static final Pattern LOST = Pattern.compile("SQLState: (null|08|57P)|IJ000453|An I/O error occurred while sending"
         + "|connection has been closed|FATAL: terminating connection|ARJUNA012091|" + DatabaseFailure.DISCONNECTED.message()
-        + "|in the database: " + DatabaseFailure.DISCONNECTED + "|" + DISCARDED);
+        + "|in the database: " + DatabaseFailure.DISCONNECTED + "|" + DISCARDED + "|" + FAILED_CALL);
 
     private final AtomicBoolean hasBegun = new AtomicBoolean();
     private final AtomicLong leftOut = new AtomicLong();

@@ -32,7 +32,7 @@ public class OutageLog implements PeriodicJob {
         "com.arjuna.ats.jta", "com.arjuna.ats.arjuna", "org.jboss.as.ejb3.invocation", "org.jboss.as.ejb3.timer", "io.undertow.request",
         "org.jboss.resteasy.core.providerfactory.DefaultExceptionMapper", "org.hibernate.engine.jdbc.spi.SqlExceptionHelper",
         "dev.lockstep.platform.job.PeriodicJobs", "dev.lockstep.platform.rest.FailureMapper", "dev.lockstep.worker.Worker",
-        "dev.lockstep.hold.LeaseRenewals");
+        "dev.lockstep.hold.LeaseRenewals", "jakarta.enterprise.ejb.container");
     private static final long SUMMARY_NANOS = Duration.ofMinutes(1).toNanos();
     /** Calls that have met a dead connection go on failing for a moment. */
     private static final int ANSWERS_TO_END = 2;

@@ -66,4 +66,13 @@ class OutageFilterTest {
         assertTrue(logs("IJ000453: Unable to get managed connection for java:/ReportsDS", null));
         assertFalse(filter.hasBegun());
     }
+
+    @Test
+    void leavesOutPayarasHeadingOfAFailedCallOnlyInAnOutage() {
+        assertTrue(logs("AS-EJB-00056", null));
+        assertTrue(logs("", refused));
+
+        assertFalse(logs("AS-EJB-00056", null));
+        assertTrue(logs("", new IllegalStateException("a fault of the application")));
+    }
 }
