@@ -1,8 +1,8 @@
 package dev.lockstep.queue;
 
-import dev.lockstep.platform.StartStep;
 import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.platform.configuration.Setting;
+import dev.lockstep.platform.configuration.SettingCheck;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
@@ -10,8 +10,6 @@ import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.json.JsonBody;
 import dev.lockstep.platform.json.JsonValue;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.context.Initialized;
-import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -26,27 +24,26 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 @ServerWide
 @ApplicationScoped
-public class QueueDefaults {
+public class QueueDefaults implements SettingCheck {
     /** Handlers, timers and buffered pushes look at these before their queue exists. */
     private static final Set<String> ONLY_BY_CONFIGURE = Set.of("ordered", "encryptionEnabled", "namespace", "task");
 
     private final Map<String, Object> chosen = new TreeMap<>();
 
-    void start(@Observes @Initialized(ApplicationScoped.class) Object application) {
+    @Override
+    public void checkSetting() {
         // creates this bean, which checks the setting
     }
 
     @Inject
     void read(Settings settings) {
         if (settings.isGiven(Setting.QUEUE_DEFAULTS)) {
-            StartStep.run(() -> {
-                try {
-                    List<String> warnings = Warnings.of(() -> parse(settings.text(Setting.QUEUE_DEFAULTS)));
-                    require(warnings.isEmpty(), String.join(". ", warnings));
-                } catch (Refusal e) {
-                    throw new IllegalStateException(Setting.QUEUE_DEFAULTS.environmentVariable() + " is refused: " + e.getMessage(), e);
-                }
-            });
+            try {
+                List<String> warnings = Warnings.of(() -> parse(settings.text(Setting.QUEUE_DEFAULTS)));
+                require(warnings.isEmpty(), String.join(". ", warnings));
+            } catch (Refusal e) {
+                throw new IllegalStateException(Setting.QUEUE_DEFAULTS.environmentVariable() + " is refused: " + e.getMessage(), e);
+            }
         }
     }
 
