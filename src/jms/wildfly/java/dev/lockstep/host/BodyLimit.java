@@ -72,7 +72,10 @@ final class BodyLimit implements HttpHandler {
         }
     }
 
-    /** Fails the reading of a body in chunks, whose length is not known before. */
+    /**
+     * Fails the reading of a body in chunks, whose length is not known before. The application is running by then and writes the response,
+     * so only the status is corrected. The exception and the log name the limit.
+     */
     private final class Counter extends AbstractStreamSourceConduit<StreamSourceConduit> {
         private final HttpServerExchange exchange;
         private long received;

@@ -17,6 +17,8 @@ import org.postgresql.core.TransactionState;
  * Keeps Flyway from changing sessions. It sets {@code search_path} and the role in one transaction and restores them in another, and has no
  * option against that. Behind a pooler these are different sessions, so other clients would inherit the settings. For the same
  * reason, each of its transactions sets the {@link IsolationLevel} and lifts the {@link TimeLimits}.
+ *
+ * <p>The two statements are recognized by their text, which is internal to Flyway. {@code PooledUpgradeIT} checks that sessions stay clean.
  */
 @NullMarked
 final class FlywayConnections {
