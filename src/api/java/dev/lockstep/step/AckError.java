@@ -1,5 +1,6 @@
 package dev.lockstep.step;
 
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -21,6 +22,10 @@ public final class AckError {
         Pattern.compile(".*\\.(jackson|json|xml\\.bind|gson)\\..*|kotlinx\\.serialization\\..*|.*MessageConversionException");
     /** Lockstep's own explanation, which quotes no value. Its cause comes from a converter of any kind. */
     private static final Pattern EXPLAINED = Pattern.compile("[\\w.]+: (the payload )?cannot be read as ");
+    /** Lockstep's advice on a class, in which it repeats the mapper's. */
+    private static final Pattern UNWRITABLE = Pattern.compile("[\\w.]+: (the payload )?cannot be written as JSON: ");
+    /** Jackson adds these to a message, and a wrapper may repeat the message without them. */
+    private static final Pattern LOCATION = Pattern.compile("(?s)(\\R| \\(through reference chain).*");
 
     private final @Nullable String error;
     private final @Nullable String causes;
@@ -28,6 +33,32 @@ public final class AckError {
     private AckError(@Nullable String error, @Nullable String causes) {
         this.error = error;
         this.causes = causes;
+    }
+
+    /**
+     * Returns the exception's class and message, but not the message of a mapper. That quotes the payload, which some readers of errors may
+     * not see. The text of a wrapper ends where it begins to repeat such a message.
+     */
+    public static String describe(Throwable failure) {
+        String text = String.valueOf(failure.toString());
+        List<Throwable> mapping = chain(failure).takeWhile(one -> !isExplained(one) && !UNWRITABLE.matcher(text(one)).lookingAt())
+            .dropWhile(one -> !isOfAMapper(one)).toList();
+        if (mapping.isEmpty()) {
+            return text;
+        }
+        String instead = mapping.get(0) instanceof MismatchedInputException mismatch ? ReadFailure.of(mismatch, "null").describe()
+            : "(left out, because it may quote the payload)";
+        if (isOfAMapper(failure)) {
+            return failure.getClass().getName() + ": " + instead;
+        }
+        return mapping.stream().map(one -> LOCATION.matcher(Objects.toString(one.getMessage(), "").strip()).replaceFirst(""))
+            .filter(quote -> !quote.isEmpty() && text.contains(quote)).map(text::indexOf).min(Integer::compare)
+            .map(start -> text.substring(0, start) + instead).orElse(text);
+    }
+
+    /** Whether a mapping has failed, so that the exception or one of its causes may quote the payload. */
+    public static boolean mayQuotePayload(Throwable failure) {
+        return chain(failure).anyMatch(one -> isExplained(one) || isOfAMapper(one));
     }
 
     /** Returns the text for an ack: the error, and the causes of the exception if it has any. */
@@ -48,9 +79,8 @@ public final class AckError {
      * payload, and so may the exceptions around it.
      */
     public static List<String> causesOf(Throwable failure) {
-        List<Throwable> chain = Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(1 + MAX_CAUSES).toList();
-        boolean quotes = chain.stream().anyMatch(one -> isExplained(one) || isOfAMapper(one));
-        return chain.stream().skip(1)
+        boolean quotes = mayQuotePayload(failure);
+        return chain(failure).skip(1)
             .map(cause -> "Caused by: " + (quotes && !isExplained(cause) ? cause.getClass().getName() : text(cause))).toList();
     }
 
@@ -62,6 +92,10 @@ public final class AckError {
     /** The causes, or the given text if the ack names none. */
     public @Nullable String causesOr(@Nullable String other) {
         return causes == null ? other : causes;
+    }
+
+    private static Stream<Throwable> chain(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(1 + MAX_CAUSES);
     }
 
     private static boolean isOfAMapper(Throwable thrown) {

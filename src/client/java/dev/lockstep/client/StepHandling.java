@@ -3,6 +3,7 @@ package dev.lockstep.client;
 import dev.lockstep.client.Settlement.Result;
 import dev.lockstep.client.StepHandler.Delivery;
 import dev.lockstep.step.Ack;
+import dev.lockstep.step.AckError;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import java.time.Duration;
@@ -122,7 +123,7 @@ final class StepHandling {
 
     private Result failUnlessStopped(Throwable failure) {
         return afterFinished(() -> settlement.wasStopped(failure) ? Result.UNSETTLED
-            : settlement.settle(settlement.failed(failure.toString(), failure)));
+            : settlement.settle(settlement.failed(AckError.describe(failure), failure)));
     }
 
     /** A copy, because the handler may return its step again. */

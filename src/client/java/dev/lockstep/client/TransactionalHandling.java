@@ -4,6 +4,7 @@ import dev.lockstep.client.AckingTransaction.Plan;
 import dev.lockstep.client.Assignment.Turn;
 import dev.lockstep.client.internal.ResultAcks;
 import dev.lockstep.step.Ack;
+import dev.lockstep.step.AckError;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
@@ -154,7 +155,7 @@ final class TransactionalHandling implements Consumer.Handler {
                 ConsumerContext.LOG.log(Level.WARNING, "The handler of " + settlement.subject() + " waits for room: " + failure);
                 report(ack.retry().delay(ResultAcks.PAUSE), isLate);
             } else {
-                report(settlement.failed(failure.toString(), failure), isLate);
+                report(settlement.failed(AckError.describe(failure), failure), isLate);
             }
         }
 

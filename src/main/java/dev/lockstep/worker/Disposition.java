@@ -195,7 +195,7 @@ public record Disposition(Action action, long delayMillis, String reason, boolea
                 .reduce((outer, inner) -> inner).orElseThrow());
         }
         boolean isOfCommit = Stream.of(thrown, cause).anyMatch(one -> one instanceof RollbackException || one instanceof SystemException);
-        return cause != null && isOfCommit ? text(cause) : cut(String.valueOf(thrown));
+        return cause != null && isOfCommit ? text(cause) : cut(AckError.describe(thrown));
     }
 
     private static String cut(String text) {

@@ -7,6 +7,7 @@ import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.platform.error.LogText;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.trace.TraceContext;
+import dev.lockstep.step.AckError;
 import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.worker.CallContext.Signals;
 import dev.lockstep.worker.spi.DeployedHandler;
@@ -28,7 +29,7 @@ final class HandlerCall {
     private static final AtomicLong LINES = new AtomicLong();
 
     /** What all calls share. */
-    record Services(ContextSteps steps, HandlerSqlRepository sql, HandlerMetrics metrics) {
+    record Services(ContextSteps steps, HandlerSqlRepository sql, HandlerMetrics metrics, boolean hidesPayloads) {
     }
 
     private final DeployedHandler handler;
@@ -219,10 +220,20 @@ final class HandlerCall {
         reportFailure(disposition);
         fire(kind, disposition.reason(), disposition.failure());
         if (kind == Kind.DEAD_LETTERED) {
-            log(System.Logger.Level.WARNING, "is a dead letter: " + disposition.reason(), disposition.failure());
+            log(System.Logger.Level.WARNING, "is a dead letter: " + disposition.reason(), loggable(disposition.failure()));
         } else if (kind == Kind.RETRIED && disposition.failed()) {
             log(System.Logger.Level.WARNING, "failed, next attempt in " + disposition.delayMillis() + " ms: " + disposition.reason(), null);
         }
+    }
+
+    /** Where payloads are hidden, the log gets only the stack of a failed mapping. */
+    private Throwable loggable(Throwable failure) {
+        if (failure == null || !services.hidesPayloads() || !AckError.mayQuotePayload(failure)) {
+            return failure;
+        }
+        Throwable stack = new Throwable("the stack of " + failure.getClass().getName());
+        stack.setStackTrace(failure.getStackTrace());
+        return stack;
     }
 
     private void reportFailure(Disposition disposition) {

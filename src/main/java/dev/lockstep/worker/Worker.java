@@ -120,6 +120,10 @@ final class Worker implements RunningHandler {
         return started;
     }
 
+    boolean hasApplicationStarted() {
+        return hasApplicationStarted;
+    }
+
     @Override
     public boolean isWorking() {
         return started && hasApplicationStarted && !services.suspended().getAsBoolean() && !undeployment.isUnderWay();

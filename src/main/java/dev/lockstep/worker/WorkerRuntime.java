@@ -132,7 +132,8 @@ public class WorkerRuntime extends HandlerHost {
         checkStarts();
         Worker.Services services = new Worker.Services(transactional, regular,
             new MessageSource.Services(messages, leases, renewals, releases, transaction, pulls),
-            new HandlerCall.Services(steps, sql, metrics), threads, Cell.bound(threads::isSuspended)::get);
+            new HandlerCall.Services(steps, sql, metrics, !settings.flag(Setting.JWT_READ_ONLY_PAYLOADS)), threads,
+            Cell.bound(threads::isSuspended)::get);
         List<Worker> workers = handlers.stream().map(handler -> {
             HandlerPlan plan = HandlerPlan.of(handler.type(), handler.options(), handler.handler() instanceof ListAdapter);
             return new Worker(handler, plan,
@@ -151,7 +152,7 @@ public class WorkerRuntime extends HandlerHost {
         handlers.forEach(handler -> HandlerWarnings.of(handler).forEach(text -> LOG.log(System.Logger.Level.WARNING, text)));
         workers.stream().map(Worker::plan).forEach(plan -> ignoredBackoff.check(plan.name(), plan.queue(), plan.retry().delayMillis(),
             plan.retry().multiplier(), plan.retry().maxDelayMillis()));
-        starting.forEach(this::open);
+        starting.forEach(Worker::open);
         checkStarts();
     }
 
@@ -170,6 +171,7 @@ public class WorkerRuntime extends HandlerHost {
         if (waiting.remove(deployment, one)) {
             scheduling.declare(nameOf(deployment), one.schedules());
             deployed.get(deployment).forEach(Worker::noteApplicationStart);
+            logStart(deployed.get(deployment));
             endUnusedThreads();
         }
     }
@@ -216,9 +218,9 @@ public class WorkerRuntime extends HandlerHost {
         changed.forEach(worker -> worker.setConcurrency(concurrency));
     }
 
-    private void open(Worker worker) {
-        worker.open();
-        LOG.log(System.Logger.Level.INFO, "The handler {0} handles messages of the queue {1}", worker.plan().name(), worker.plan().queue());
+    private static void logStart(List<Worker> workers) {
+        workers.stream().filter(worker -> worker.isStarted() && worker.hasApplicationStarted()).map(Worker::plan).forEach(plan ->
+            LOG.log(System.Logger.Level.INFO, "The handler {0} handles messages of the queue {1}", plan.name(), plan.queue()));
     }
 
     @Override
@@ -244,7 +246,8 @@ public class WorkerRuntime extends HandlerHost {
         List<Worker> stopped = of(handler).stream().filter(worker -> !worker.isStarted()).toList();
         Cell.first().run(() -> {
             markStarted(stopped, () -> { });
-            stopped.forEach(this::open);
+            stopped.forEach(Worker::open);
+            logStart(stopped);
         });
     }
 

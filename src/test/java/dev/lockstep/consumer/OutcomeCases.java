@@ -22,6 +22,15 @@ public interface OutcomeCases extends Cases {
     }
 
     @Test
+    default void theErrorLeavesOutTheTextOfAMapper() {
+        variants().each(run -> {
+            run.startWarm().push("mapper", "ok");
+            run.assertCommitted("1@1");
+            run.assertDead(Map.of(0, "MessageConversionException: (left out, because it may quote the payload)"));
+        });
+    }
+
+    @Test
     default void aResultDecidesTheOutcomeOfItsOwnMessage() {
         variants().with(Trait.RESULTS).each(run -> {
             run.startWarm().push("ok", "dead:no such customer | ok", "retry:0 | ok", "ok", "retry:0", "null", "retry:-1 | ok", "ok");

@@ -2,12 +2,19 @@ package dev.lockstep.jms;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.client.FailedMessage;
 import dev.lockstep.client.Gateway;
+import dev.lockstep.step.Cancellation;
+import dev.lockstep.step.Push;
+import dev.lockstep.step.Step;
+import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSRuntimeException;
+import jakarta.jms.TransactionRolledBackRuntimeException;
+import jakarta.json.JsonException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The failures of a remote consumer count, even if a gateway refuses their report. */
+/** The failures of a remote consumer count and say why, even if a gateway refuses their report. */
 @ArquillianTest
 @RunAsClient
 class RefusedReportsIT extends MessagingCase {
@@ -82,5 +89,32 @@ class RefusedReportsIT extends MessagingCase {
 
         await().atMost(SOON).until(() -> errors().size() == 3);
         assertEquals(List.of(), errors().stream().filter(error -> error.contains("refused")).toList());
+    }
+
+    @Test
+    void theErrorOfAListenerLeavesOutTheTextOfAMapper() throws JMSException {
+        fill(1);
+        client.configure(name, Map.of("retryLimit", 0));
+
+        kept(factory.createContext()).createConsumer(queue).setMessageListener(message -> {
+            throw new JsonException("secret");
+        });
+
+        await().until(() -> !errors().isEmpty());
+        assertEquals(List.of("jakarta.json.JsonException: (left out, because it may quote the payload)"), errors());
+    }
+
+    @Test
+    void aCommitAfterAnAbortNamesThatCause() {
+        JMSContext transacted = kept(factory.createContext(JMSContext.SESSION_TRANSACTED));
+        JMSConsumer consumer = transacted.createConsumer(queue);
+        client.apply(new Step().push(Push.to(name, 1).transactionId("job")));
+        assertEquals("1", text(consumer.receive(PATIENCE)));
+        assertEquals(Cancellation.CANCELLED, client.jobs().abort(name, "job"));
+
+        JMSRuntimeException failure = assertThrows(TransactionRolledBackRuntimeException.class, transacted::commit);
+
+        assertEquals("rejected_ack", failure.getErrorCode());
+        assertTrue(String.valueOf(failure.getMessage()).contains("was aborted"), failure::toString);
     }
 }

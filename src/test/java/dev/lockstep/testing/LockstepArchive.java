@@ -26,7 +26,7 @@ public final class LockstepArchive {
             .addClass("dev.lockstep.platform.contention.SlowDispatches");
     }
 
-    private static Path built() {
+    static Path built() {
         return Path.of(System.getProperty("test.war"));
     }
 

@@ -1,6 +1,8 @@
 package dev.lockstep.testing;
 
+import dev.lockstep.worker.mapping.OwnMapperHandler;
 import dev.lockstep.worker.passing.PassingHandler;
+import java.nio.file.Path;
 import java.util.Map;
 
 /** A server with tokens, tenants and the further cells {@code eu} and {@code us}. It hides payloads from callers that may only read. */
@@ -18,7 +20,9 @@ public final class TokensAndCells {
         if (server == null) {
             TestDatabase database = TestDatabase.create("cells");
             database.execute(PassingHandler.TABLE);
-            server = ServerProcess.named("cells").running(LockstepArchive.fileWith(PassingHandler.class.getPackageName())).on(database)
+            Path war = LockstepArchive.fileWith(LockstepArchive.built(), OwnMapperHandler.class.getPackageName(),
+                PassingHandler.class.getPackageName());
+            server = ServerProcess.named("cells").running(war).on(database)
                 .with("LOCKSTEP_CELLS", "eu, us").with("QUEEN_TENANCY_HEADER", "true").with("QUEEN_KV_TRUSTED_PROXY", "1")
                 .with("JWT_ENABLED", "true").with("JWT_SECRET", Tokens.SECRET).with("LOCKSTEP_JWT_READ_ONLY_PAYLOADS", "false")
                 .with("LOCKSTEP_JWT_QUEUE_ROLES", "true");

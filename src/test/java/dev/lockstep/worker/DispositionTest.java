@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.gson.JsonSyntaxException;
 import dev.lockstep.platform.database.DatabaseException;
 import dev.lockstep.step.Json;
@@ -21,6 +23,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import org.json.JSONException;
 import org.junit.jupiter.api.Test;
 import tools.jackson.core.exc.StreamReadException;
@@ -174,6 +177,35 @@ class DispositionTest {
                 new StreamReadException(null, "secret"))) {
             String detail = Disposition.failed("failed", new IllegalStateException("own", new RuntimeException(mapping)), PLAN, 1).detail();
             assertTrue(detail.contains(mapping.getClass().getName()) && !detail.contains("secret"), detail);
+        }
+    }
+
+    record Account(int number) {
+    }
+
+    @Test
+    void recordsNoValueThatTheHandlersOwnMapperQuotes() {
+        JsonMappingException mapping = assertThrows(JsonMappingException.class,
+            () -> new ObjectMapper().readValue("{\"number\":\"secret\"}", Account.class));
+        Exception converting = assertThrows(IllegalArgumentException.class,
+            () -> new ObjectMapper().convertValue(Map.of("number", "secret"), Account.class));
+
+        for (Throwable thrown : List.of(mapping, converting, new IllegalStateException(new RuntimeException(mapping)),
+                new IllegalStateException("no account: " + mapping.getOriginalMessage(), mapping))) {
+            String reason = of(thrown, null).reason();
+            assertTrue(reason.startsWith(thrown.getClass().getName()) && reason.endsWith("no int, at number"), reason);
+            assertFalse(reason.contains("secret"), reason);
+        }
+        for (Throwable other : List.of(new JsonbException("secret"), new JsonSyntaxException(new NumberFormatException("secret")),
+                new JSONException("secret"), new StreamReadException(null, "secret"), new JsonException("\nsecret"))) {
+            assertFalse((of(other, null).reason() + of(new RuntimeException(other), null).reason()).contains("secret"), other::toString);
+        }
+    }
+
+    @Test
+    void keepsTheHandlersOwnWordsAroundAMappersFailure() {
+        for (String message : new String[] {"secret", "", null}) {
+            assertEquals("java.lang.Exception: no account", of(new Exception("no account", new JsonbException(message)), null).reason());
         }
     }
 }

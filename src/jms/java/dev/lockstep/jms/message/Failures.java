@@ -89,6 +89,8 @@ public final class Failures {
         return because(switch (code) {
             case "http_401", "http_403", "unauthorized", "forbidden" -> new JMSSecurityException(text, code);
             case "queue_full", "limit_exceeded" -> new ResourceAllocationException(text, code);
+            case "rejected_ack" -> new JMSException(text + ". A received message was aborted, its lease has expired, or an operator has"
+                + " released or skipped it", code);
             default -> new JMSException(text, code);
         }, thrown);
     }

@@ -228,7 +228,7 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
             Provider.LOG.log(System.Logger.Level.WARNING, "A listener of " + source.destination() + " failed", e);
             Optional<JMSException> denied = Failures.missingRight(e);
             if (session.acknowledgesItself()) {
-                session.rollBack(denied.isPresent() ? null : AckError.write(e.toString(), e));
+                session.rollBack(denied.isPresent() ? null : AckError.write(AckError.describe(e), e));
             }
             if (denied.isPresent()) {
                 throw denied.get();

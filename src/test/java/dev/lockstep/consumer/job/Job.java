@@ -31,6 +31,15 @@ public record Job(String run, int number, JobContext context) {
         private static final long serialVersionUID = 1;
     }
 
+    /** Has the name of the exception of Spring's converters, which are not on every server. */
+    public static final class MessageConversionException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        MessageConversionException() {
+            super("Unrecognized token 'secret'");
+        }
+    }
+
     /** Runs the job of a message. */
     public static HandlerResult run(String text, JobContext context) throws Exception {
         String[] fields = text.split(" ", 3);
@@ -74,6 +83,7 @@ public record Job(String run, int number, JobContext context) {
             case "throw" -> throw new IOException("the bank is down");
             case "error" -> throw new AssertionError("an error");
             case "final" -> throw new FinalException();
+            case "mapper" -> throw new MessageConversionException();
             case "null" -> null;
             case "dead" -> HandlerResult.deadLetter(argument);
             case "retry" -> new HandlerResult(HandlerResult.Kind.RETRY, Duration.ofMillis(Long.parseLong(argument)), null);

@@ -11,7 +11,10 @@ import dev.lockstep.platform.security.Routes.Route;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.TokensAndCells;
+import dev.lockstep.worker.mapping.OwnMapperHandler;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -206,5 +209,22 @@ class HiddenPayloadsIT {
             }
             assertEquals(List.of(), browser.complaints());
         }
+    }
+
+    @Test
+    void aHandlersOwnMapperQuotesNoPayloadInErrorsOrInTheLog() throws IOException {
+        String secret = "pin-of-erika";
+        admin.post("/api/v1/push", Map.of("items", List.of(Map.of("queue", OwnMapperHandler.QUEUE, "payload", secret))));
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> log().contains("OwnMapperHandler.onMessage"));
+
+        String dead = reader.get("/api/v1/dlq?queue=" + OwnMapperHandler.QUEUE).json().toString();
+        admin.post("/api/v1/dlq/delete", Map.of("queue", OwnMapperHandler.QUEUE));
+
+        assertFalse(log().contains(secret), "the log quotes the payload");
+        assertTrue(dead.contains("InvalidFormatException") && !dead.contains(secret), dead);
+    }
+
+    private static String log() throws IOException {
+        return Files.readString(server.log(), StandardCharsets.ISO_8859_1);
     }
 }

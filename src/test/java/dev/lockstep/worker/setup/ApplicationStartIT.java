@@ -3,7 +3,6 @@ package dev.lockstep.worker.setup;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.Management;
@@ -104,7 +103,8 @@ class ApplicationStartIT extends SetupCase {
     @Test
     void anEjbModuleWaitsForTheWarOfItsEar() throws IOException {
         assertWaits("modules");
-        assertTrue(timesLogged(Starts.Jobs.class.getName(), "handles messages") <= 2, "each deployment registers the handler only once");
+        awaitLogged(Starts.Jobs.class.getName(), "handles messages");
+        assertEquals(1, timesLogged(Starts.Jobs.class.getName(), "handles messages"), "only the successful deployment, and only once");
     }
 
     @Test
