@@ -123,4 +123,15 @@ class GuidesIT {
     void aTimerIsCancelledAndAScheduleShowsItsRuns() throws IOException, InterruptedException {
         assertInOrder(run("timers.md"), "\"scheduled\"", "\"cancelled\"", "newsletters", "\"nextRuns\"");
     }
+
+    @Test
+    void troubleshootingFindsAJobThatIsOlderThanItsGroup() throws IOException, InterruptedException {
+        String queue = Broker.unique("reports");
+        broker.push(queue, "Default", "report-7", "report-7");
+        broker.pop(queue, "consumerGroup=late");
+
+        String output = PageCommands.run(PageCommands.of("troubleshooting.md").replace("reports", queue), folder);
+
+        assertInOrder(output, "\"verdict\"", "\"earlier\"", "\"late\"", "\"report-7\"", "\"distinctReasons\"");
+    }
 }

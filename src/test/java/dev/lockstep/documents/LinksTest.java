@@ -34,6 +34,18 @@ class LinksTest {
         assertEquals(List.of(), broken);
     }
 
+    /** The archive has the manual, but not the sources. */
+    @Test
+    void theManualHasNoLinkToTheSources() throws IOException {
+        List<String> dead = new ArrayList<>();
+        for (Path page : files(".*\\.md", "docs")) {
+            LINK.matcher(prose(page)).results().map(link -> link.group(1))
+                .filter(target -> page.resolveSibling(target).normalize().startsWith("src"))
+                .forEach(target -> dead.add(page + ": " + target));
+        }
+        assertEquals(List.of(), dead);
+    }
+
     @Test
     void thePagesThatMessagesCiteExist() throws IOException {
         List<String> broken = new ArrayList<>();

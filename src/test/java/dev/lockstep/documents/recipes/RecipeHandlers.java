@@ -6,4 +6,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 /** Registers the handlers of this package. */
 @ApplicationScoped
 public class RecipeHandlers extends HandlerDeployment {
+    public void throttleWebhooks() {
+        setConcurrency(WebhookHandler.class, 1);    // or stop(…) and start(…)
+    }
 }
