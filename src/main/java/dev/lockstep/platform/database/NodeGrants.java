@@ -74,12 +74,19 @@ final class NodeGrants {
     /** Grants the role a node's permissions, and marks it so that later migrations extend them. */
     void give(String role) {
         find(COMMANDS, role).forEach(session::execute);
-        session.texts(schema.sql(MARK), role).forEach(session::execute);
+        // a database that is being moved refuses even a grant that changes nothing
+        if (!isMarked(role)) {
+            session.texts(schema.sql(MARK), role).forEach(session::execute);
+        }
         // PostgreSQL only warns of a grant that the user may not give
         require(role, "Run lockstep migrate --grant as the owner of these objects");
-        if (!session.texts(schema.sql(MARKED)).contains(role)) {
+        if (!isMarked(role)) {
             throw new IllegalStateException("Only the owner of the tables in the cell " + schema.name() + " can use --grant");
         }
+    }
+
+    private boolean isMarked(String role) {
+        return session.texts(schema.sql(MARKED)).contains(role);
     }
 
     /** Grants the missing permissions to all marked roles. */

@@ -65,6 +65,17 @@ class SeparateMigrationIT {
         }
     }
 
+    /** During a move, the database refuses all DDL and every grant. */
+    @Test
+    void sendsNoGrantThatTheRoleHasAlready() {
+        command.migrate(List.of(roles.node()));
+        roles.watchDdl();
+
+        command.migrate(List.of(roles.node()));
+
+        assertEquals(0, roles.attemptedDdl());
+    }
+
     @Test
     void aCheckAnUnknownRoleAndANodeChangeNothing() {
         roles.watchDdl();
