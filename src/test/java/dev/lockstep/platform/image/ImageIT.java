@@ -98,6 +98,7 @@ class ImageIT {
                 .redirectOutput(Redirect.DISCARD);
         command.environment().keySet().removeIf(name -> name.startsWith("LOCKSTEP_"));
         command.environment().put("PORT", Integer.toString(port));
+        command.environment().put("LOCKSTEP_MANAGEMENT_PORT", Integer.toString(managementPort));
         command.environment().put("LOCKSTEP_CONTEXT_ROOT", "\"queues/\"\r");
         return command.start().waitFor();
     }
