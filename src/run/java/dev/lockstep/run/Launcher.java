@@ -72,6 +72,7 @@ public final class Launcher {
             // scripts wait for "Lockstep listens on", so this line must not contain those words
             System.out.println("Lockstep is starting. It is ready when a line of the log names its address.");
         }
+        command.sizingWarning().ifPresent(warning -> System.err.println("[WARN] " + warning));
         if (build != null) {
             folder.deploy(Path.of(System.getProperty("launcher.war")));
             command.shareClasses(classes);
@@ -98,6 +99,9 @@ public final class Launcher {
 
     /** Runs the server once, and returns its exit status. */
     private int serve() throws IOException, InterruptedException {
+        if ((settings.namesADatabase() || !settings.flag(Setting.EMBEDDED)) && folder.hasApplications()) {
+            DatabaseWait.before(command, home);
+        }
         ServerLog log = new ServerLog(folder.log());
         Process process = start();
         while (!folder.isDeployed() && !folder.hasFailed() && process.isAlive()) {

@@ -7,9 +7,7 @@ import dev.lockstep.platform.database.SeparateMigration;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -41,18 +39,14 @@ public final class MigrateCommand {
             System.out.println(USAGE);
             return 0;
         }
-        Process process = new ServerCommand(System.getenv(), arguments).buildTool(home, MigrateCommand.class).inheritIO().start();
-        Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
-        return process.waitFor();
+        return new ServerCommand(System.getenv(), arguments).runTool(home, MigrateCommand.class);
     }
 
     public static void main(String[] arguments) {
         System.setProperty("java.util.logging.SimpleFormatter.format", "[%4$s] %5$s%n");
         FLYWAY_LOG.setLevel(Level.WARNING);
-        Map<String, String> values = new HashMap<>(System.getenv());
-        System.getProperties().forEach((name, value) -> values.put(name.toString(), value.toString()));
         try {
-            System.exit(run(List.of(arguments), Settings.of(values)));
+            System.exit(run(List.of(arguments), ServerCommand.settingsOfTool()));
         } catch (RuntimeException e) {
             System.err.println("[ERROR] " + Objects.toString(e.getMessage(), e.toString()));
             System.exit(1);

@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -24,6 +25,8 @@ import org.wildfly.core.launcher.StandaloneCommandBuilder;
 final class ServerCommand {
     /** Enough for bodies of the maximum size, which are in memory several times. */
     private static final String SIZING = "-Xms64m -Xmx1g -XX:+ExitOnOutOfMemoryError";
+    private static final Pattern HEAP_LIMIT = Pattern.compile("-Xmx|-XX:Max(HeapSize|RAM)");
+    private static final Pattern OUT_OF_MEMORY = Pattern.compile("-XX:([+-](Exit|Crash))?OnOutOfMemoryError");
     private static final Pattern WORD = Pattern.compile("(?:\"[^\"]*\"|'[^']*'|\\S)++");
     private static final Pattern QUOTED = Pattern.compile("([\"'])(.*?)\\1");
     /** WildFly's five minutes would cut the wait for the database, or a long migration, short. */
@@ -49,8 +52,7 @@ final class ServerCommand {
     ServerCommand(Map<String, String> variables, List<String> arguments) {
         this.arguments = arguments;
         environment = SecretFiles.read(variables, warning -> System.err.println("[WARN] " + warning));
-        String sizing = Stream.of("JAVA_OPTS", "JBOSS_JAVA_SIZING").map(name -> variables.getOrDefault(name, ""))
-            .filter(value -> !value.isBlank()).findFirst().orElse(SIZING);
+        String sizing = variable("JAVA_OPTS").orElse(defaultSizing());
         usersOptions = words(variables.getOrDefault("SERVER_TOOL_OPTIONS", "") + " " + sizing);
         Map<String, String> values = new HashMap<>(environment);
         Stream.of(words(variables.getOrDefault("JAVA_TOOL_OPTIONS", "")), usersOptions, arguments).flatMap(List::stream)
@@ -77,6 +79,23 @@ final class ServerCommand {
         if (settings.isGiven(Setting.TLS_KEY_STORE) || settings.isGiven(Setting.TLS_PASSWORD)) {
             options.addAll(List.of("-Dlauncher.http=false", "-Dlauncher.https=true", "-Dlauncher.key-store=" + checkedKeyStore()));
         }
+    }
+
+    private Optional<String> variable(String name) {
+        return Optional.ofNullable(environment.get(name)).filter(value -> !value.isBlank());
+    }
+
+    private String defaultSizing() {
+        return variable("JBOSS_JAVA_SIZING").orElse(SIZING);
+    }
+
+    /** Names the defaults that {@code JAVA_OPTS} drops without a substitute. It quotes none of the user's options, which may be secret. */
+    Optional<String> sizingWarning() {
+        String given = variable("JAVA_TOOL_OPTIONS").orElse("") + " " + String.join(" ", usersOptions);
+        List<String> lost = Stream.of(HEAP_LIMIT, OUT_OF_MEMORY).filter(kind -> !kind.matcher(given).find())
+            .flatMap(kind -> words(defaultSizing()).stream().filter(kind.asPredicate())).toList();
+        return lost.isEmpty() ? Optional.empty() : Optional.of("JAVA_OPTS replaces " + String.join(" ", lost)
+            + ". Repeat that there, or add your options with JAVA_TOOL_OPTIONS instead (docs/install.md)");
     }
 
     @SuppressWarnings("SystemConsoleNull") // Java 17 has no other way to tell
@@ -124,6 +143,11 @@ final class ServerCommand {
         set(Setting.PG_PASSWORD, postgres.password());
     }
 
+    /** Leaves the server a last try, when the launcher has used up the time. */
+    void skipDatabaseWait() {
+        set(Setting.DATABASE_WAIT_S, 1);
+    }
+
     private void set(Setting setting, Object value) {
         environment.put(setting.environmentVariable(), value.toString());
     }
@@ -159,6 +183,20 @@ final class ServerCommand {
         line.add(main.getName());
         arguments.stream().filter(argument -> !argument.startsWith("-D")).forEach(line::add);
         return withEnvironment(home, line);
+    }
+
+    /** Returns the exit status of such a tool, which ends with the launcher at the latest. */
+    int runTool(Path home, Class<?> main) throws IOException, InterruptedException {
+        Process process = buildTool(home, main).inheritIO().start();
+        Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
+        return process.waitFor();
+    }
+
+    /** The settings as a tool finds them in its own JVM. */
+    static Settings settingsOfTool() {
+        Map<String, String> values = new HashMap<>(System.getenv());
+        System.getProperties().forEach((name, value) -> values.put(name.toString(), value.toString()));
+        return Settings.of(values);
     }
 
     private ProcessBuilder withEnvironment(Path home, List<String> line) {

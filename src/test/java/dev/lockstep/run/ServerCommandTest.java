@@ -124,6 +124,22 @@ class ServerCommandTest {
         assertEquals(List.of("-Xmx3g", "-Dname=a b"), line.stream().filter(word -> word.matches("-Xm.*|-Dname.*")).toList());
     }
 
+    @ParameterizedTest
+    @CsvSource({"-Duser.timezone=UTC, '', -Xmx1g -XX:+ExitOnOutOfMemoryError", "-Xmx3g, '', -XX:+ExitOnOutOfMemoryError",
+        "-Xmx3g -XX:+HeapDumpOnOutOfMemoryError, '', -XX:+ExitOnOutOfMemoryError", "-Xmx3g -XX:-ExitOnOutOfMemoryError, '', ''",
+        "-XX:+CrashOnOutOfMemoryError, -XX:MaxRAMPercentage=70, ''", "'', -Duser.timezone=UTC, ''"})
+    void warnsOfDefaultsThatJavaOptionsDrop(String replacing, String added, String lost) {
+        ServerCommand command = new ServerCommand(Map.of("JAVA_OPTS", replacing, "SERVER_TOOL_OPTIONS", added), List.of());
+
+        assertEquals(lost, command.sizingWarning().orElse("").replaceAll("JAVA_OPTS replaces (.+)\\. Repeat.*", "$1"));
+    }
+
+    @Test
+    void toolOptionsAreAddedToTheSizing() throws IOException {
+        assertTrue(server(Map.of("SERVER_TOOL_OPTIONS", "-Duser.timezone=UTC")).command()
+            .containsAll(List.of("-Duser.timezone=UTC", "-Xmx1g", "-XX:+ExitOnOutOfMemoryError")));
+    }
+
     @Test
     void seesSettingsThatAreGivenAsProperties() {
         ServerCommand command = new ServerCommand(Map.of("JAVA_OPTS", "-Dlockstep.pg.host=db"), List.of("-Dlockstep.port=7"));

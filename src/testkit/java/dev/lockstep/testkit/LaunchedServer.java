@@ -32,6 +32,8 @@ final class LaunchedServer {
     private static final String JAVA_OPTS = String.join(" ", "-XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions",
         "-XX:TieredStopAtLevel=1 -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=6000",
         "-XX:ReservedCodeCacheSize=200m -XX:SweeperThreshold=50 -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576",
+        // the JVM's default, named so that the launcher does not warn of it
+        "-XX:-ExitOnOutOfMemoryError",
         "-Xms512m -Xmx1g -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UseTransparentHugePages -XX:-BytecodeVerificationRemote");
     /**
      * Runs the launcher until it ends or the input does, which happens however this JVM ends. Then it prints the end of the log, keeps

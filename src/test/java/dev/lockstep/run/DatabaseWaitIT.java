@@ -1,0 +1,55 @@
+package dev.lockstep.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.lockstep.platform.configuration.Settings;
+import dev.lockstep.testing.TestDatabase;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** When the launcher holds the server back. DerivedImageIT shows the whole start. */
+@NullMarked
+class DatabaseWaitIT {
+    @Test
+    void waitsForAClosedPort() throws IOException {
+        try (Socket notListening = new Socket()) {
+            notListening.bind(new InetSocketAddress("127.0.0.1", 0));
+            String url = "jdbc:postgresql://127.0.0.1:" + notListening.getLocalPort() + "/shop";
+
+            assertTrue(DatabaseWait.outage(Settings.of(Map.of("LOCKSTEP_PG_URL", url))).isPresent());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "_missing", "?password=wrong", "?socketFactory=only.in.TheServer", "?password=%zz"})
+    void leavesAllElseToTheServer(String endOfUrl) {
+        TestDatabase database = TestDatabase.create("database_wait");
+        Settings settings = Settings.of(Map.of("LOCKSTEP_PG_URL", database.url() + endOfUrl, "LOCKSTEP_PG_PASSWORD", database.password()));
+
+        assertEquals(Optional.empty(), DatabaseWait.outage(settings));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lockstep.war, <deployment-scanner/>, false", "shop.war.failed, '', false", "shop.war, '', true", "shop.ear, '', true",
+        "lockstep.war, <deployments>, true"})
+    void waitsOnlyOnANodeWithApplications(String file, String configuration, boolean expected, @TempDir Path home) throws Exception {
+        Files.createFile(Files.createDirectories(home.resolve("standalone/deployments")).resolve(file));
+        Files.writeString(Files.createDirectories(home.resolve("standalone/configuration")).resolve("standalone.xml"), configuration);
+
+        try (ServerFolder folder = ServerFolder.open(home, "")) {
+            assertEquals(expected, folder.hasApplications());
+        }
+    }
+}
