@@ -31,7 +31,7 @@ final class WarmUp {
         long start = System.nanoTime();
         double busy;
         do {
-            List<Path> compilers = compilerThreads(bench);
+            List<Path> compilers = compilerThreads(bench.serverPid(), ProcessHandle.current().pid());
             raisePriority(compilers);
             List<Long> before = compilers.stream().map(WarmUp::busyNanos).toList();
             long turnStart = System.nanoTime();
@@ -46,9 +46,9 @@ final class WarmUp {
             (System.nanoTime() - start) / 1e9, 100 * busy);
     }
 
-    private static List<Path> compilerThreads(Bench bench) throws IOException {
+    static List<Path> compilerThreads(long... pids) throws IOException {
         List<Path> compilers = new ArrayList<>();
-        for (long pid : List.of(bench.serverPid(), ProcessHandle.current().pid())) {
+        for (long pid : pids) {
             try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
                 threads.filter(thread -> read(thread.resolve("comm")).contains("CompilerThre")).forEach(compilers::add);
             }
@@ -65,7 +65,15 @@ final class WarmUp {
 
     /** Includes the time spent waiting for a CPU, so that a starved compiler does not look idle. */
     private static long busyNanos(Path thread) {
-        return Stream.of(read(thread.resolve("schedstat")).split(" ", -1)).limit(2).filter(field -> !field.isEmpty())
+        return scheduledNanos(thread, 2);
+    }
+
+    static long cpuNanos(Path thread) {
+        return scheduledNanos(thread, 1);
+    }
+
+    private static long scheduledNanos(Path thread, int fields) {
+        return Stream.of(read(thread.resolve("schedstat")).split(" ", -1)).limit(fields).filter(field -> !field.isEmpty())
             .mapToLong(Long::parseLong).sum();
     }
 
