@@ -6,7 +6,8 @@ COPY db-migrations db-migrations
 COPY src src
 # what /health shows: --build-arg COMMIT=$(git rev-parse --short HEAD)
 ARG COMMIT=unknown
-RUN mvn -B -q package -DskipTests -Dlockstep.commit=$COMMIT -Dchecks.skip=true -Dassembly.skipAssembly=true \
+# Compiling the tests would need more than the 1,024 open files that some builders allow.
+RUN mvn -B -q package -pl src/build -am -Dlockstep.commit=$COMMIT -Dchecks.skip=true -Dassembly.skipAssembly=true \
  && sh server-config/image.sh target/server target/lockstep.war /opt/lockstep
 
 FROM eclipse-temurin:17-jre
@@ -16,5 +17,5 @@ USER 10001
 WORKDIR /opt/lockstep
 # A container keeps no data: name a database by LOCKSTEP_PG_HOST (with _PORT, _DATABASE, _USER, _PASSWORD) or LOCKSTEP_PG_URL.
 EXPOSE 6632
-HEALTHCHECK --interval=10s --timeout=10s --start-period=120s CMD ["/opt/lockstep/bin/healthcheck"]
+HEALTHCHECK --interval=10s --timeout=20s --start-period=120s CMD ["/opt/lockstep/bin/healthcheck"]
 ENTRYPOINT ["/opt/lockstep/bin/lockstep"]

@@ -17,7 +17,10 @@ cp "$here/environment.sh" "$here/image/lockstep" "$here/image/healthcheck" "$tar
 mkdir -p "$target/launcher"
 cp "$(dirname "$war")"/launcher/*.jar "$(dirname "$war")/lockstep-classes.jar" "$target/launcher/"
 cp "$here/../src/run/bin/lockstep" "$target/bin/launcher"
-chmod 755 "$target/bin/launcher" "$target/bin/lockstep" "$target/bin/healthcheck"
+mkdir -p "$target/server-config"
+cp "$here/tracing.cli" "$target/server-config/"
+cp "$here/../src/run/bin/enable-tracing" "$target/bin/"
+chmod 755 "$target/bin/enable-tracing" "$target/bin/launcher" "$target/bin/lockstep" "$target/bin/healthcheck"
 
 # Some platforms run a container under a user of their own choice, in group 0.
 chmod -R g=u "$target/standalone"

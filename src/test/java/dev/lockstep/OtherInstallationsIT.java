@@ -15,6 +15,7 @@ import org.junit.platform.suite.api.Suite;
     "dev.lockstep.run.RunCommandIT",
     "dev.lockstep.documents.DistributionIT",
     "dev.lockstep.platform.image.ImageIT",
+    "dev.lockstep.platform.image.DerivedImageIT",
 })
 public class OtherInstallationsIT {
 }

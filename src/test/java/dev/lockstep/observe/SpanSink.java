@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.GZIPInputStream;
 
 /** Receives the traces that a server exports by gRPC. It keeps the headers of the calls, and their messages, unpacked. */
-final class SpanSink implements AutoCloseable {
+public final class SpanSink implements AutoCloseable {
     private static final int MESSAGE_HEAD_BYTES = 5;
 
     private final int port = FreePorts.next();
@@ -29,11 +29,11 @@ final class SpanSink implements AutoCloseable {
         .setServerOption(UndertowOptions.ENABLE_HTTP2, true).setHandler(call -> call.getRequestReceiver().receiveFullBytes(this::answer))
         .build();
 
-    SpanSink() {
+    public SpanSink() {
         server.start();
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + port;
     }
 
@@ -43,7 +43,7 @@ final class SpanSink implements AutoCloseable {
     }
 
     /** In OTLP the key is followed by field 2, which has a text in its field 1. For short values in ASCII. */
-    boolean hasAttribute(String key, String value) {
+    public boolean hasAttribute(String key, String value) {
         return received.toString(StandardCharsets.ISO_8859_1)
             .contains(key + (char) 0x12 + (char) (value.length() + 2) + (char) 0x0a + (char) value.length() + value);
     }
