@@ -99,7 +99,7 @@ public final class Launcher {
 
     /** Runs the server once, and returns its exit status. */
     private int serve() throws IOException, InterruptedException {
-        if ((settings.namesADatabase() || !settings.flag(Setting.EMBEDDED)) && folder.hasApplications()) {
+        if ((settings.namesADatabase() || !settings.flag(Setting.EMBEDDED)) && PersistenceUnits.areDeployedIn(folder.path())) {
             DatabaseWait.before(command, home);
         }
         ServerLog log = new ServerLog(folder.log());
@@ -127,8 +127,8 @@ public final class Launcher {
         }
         folder.forgetLastRun(home);
         if (postgres == null && settings.flag(Setting.EMBEDDED) && !settings.namesADatabase()) {
-            LocalPostgres embedded = new LocalPostgres(Path.of(settings.text(Setting.DATA_DIR)), (int) settings.number(Setting.EMBEDDED_PORT),
-                (int) (settings.number(Setting.POOL_MAX) + SPARE_CONNECTIONS));
+            LocalPostgres embedded = new LocalPostgres(Path.of(settings.text(Setting.DATA_DIR)),
+                (int) settings.number(Setting.EMBEDDED_PORT), (int) (settings.number(Setting.POOL_MAX) + SPARE_CONNECTIONS));
             command.use(embedded);
             postgres = embedded;
             // Lockstep would wait for its database, but an application's persistence unit fails without it

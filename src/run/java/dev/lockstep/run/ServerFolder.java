@@ -4,7 +4,6 @@ import dev.lockstep.platform.health.StopNotice;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -101,16 +100,6 @@ final class ServerFolder implements Closeable {
         Files.deleteIfExists(application(".deployed"));
         Files.deleteIfExists(application(".failed"));
         Files.writeString(application(".dodeploy"), "");
-    }
-
-    /** Whether the server will deploy more than Lockstep: a file beside it, or something that was added with {@code jboss-cli.sh}. */
-    boolean hasApplications() throws IOException {
-        Path deployments = path.resolve("deployments");
-        Path configuration = path.resolve("configuration/standalone.xml");
-        try (Stream<Path> files = Files.exists(deployments) ? Files.list(deployments) : Stream.empty()) {
-            return files.anyMatch(file -> !file.equals(application("")) && file.toString().matches("(?i).*\\.(war|ear|jar)"))
-                || (Files.exists(configuration) && Files.readString(configuration, StandardCharsets.ISO_8859_1).contains("<deployments>"));
-        }
     }
 
     boolean isDeployed() {

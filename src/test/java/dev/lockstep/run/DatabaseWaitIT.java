@@ -12,6 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.exporter.ZipExporter;
+import org.jboss.shrinkwrap.api.spec.JavaArchive;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,14 +47,16 @@ class DatabaseWaitIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"lockstep.war, <deployment-scanner/>, false", "shop.war.failed, '', false", "shop.war, '', true", "shop.ear, '', true",
-        "lockstep.war, <deployments>, true"})
-    void waitsOnlyOnANodeWithApplications(String file, String configuration, boolean expected, @TempDir Path home) throws Exception {
-        Files.createFile(Files.createDirectories(home.resolve("standalone/deployments")).resolve(file));
-        Files.writeString(Files.createDirectories(home.resolve("standalone/configuration")).resolve("standalone.xml"), configuration);
+    @CsvSource({"deployments/shop.war, persistence.xml, true", "data/content/ab/cd/content, persistence.xml, true",
+        "deployments/shop.war, beans.xml, false", "deployments/lockstep.war, persistence.xml, false",
+        "deployments/shop.war.old, persistence.xml, false"})
+    void waitsOnlyForAnApplicationWithAPersistenceUnit(String file, String descriptor, boolean expected, @TempDir Path server)
+            throws IOException {
+        Files.createDirectories(server.resolve(file).getParent());
+        ShrinkWrap.create(WebArchive.class)
+            .addAsLibrary(ShrinkWrap.create(JavaArchive.class, "entities.jar").addAsManifestResource(new StringAsset(""), descriptor))
+            .as(ZipExporter.class).exportTo(server.resolve(file).toFile());
 
-        try (ServerFolder folder = ServerFolder.open(home, "")) {
-            assertEquals(expected, folder.hasApplications());
-        }
+        assertEquals(expected, PersistenceUnits.areDeployedIn(server));
     }
 }
