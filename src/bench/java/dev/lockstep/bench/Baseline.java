@@ -19,6 +19,9 @@ final class Baseline implements AutoCloseable {
 
     /** The scenario with this build as its other side, or as it is if it has no calls in a loop. */
     Result measure(Scenario scenario, Bench own) throws Exception {
+        if (scenario instanceof DeepBacklogScenario deep) {
+            return deep.measureBeside(own, bench);
+        }
         Scenario twin = Scenarios.all().stream().filter(other -> other.name().equals(scenario.name())).findFirst().orElseThrow();
         return scenario instanceof ClosedLoop loop ? loop.measure(own, bench, ((ClosedLoop) twin).sides()) : scenario.measure(own);
     }

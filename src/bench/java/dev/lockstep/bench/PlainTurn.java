@@ -43,6 +43,11 @@ final class PlainTurn {
         if (backlog.isAbandoned()) {
             jobs.abandon(backlog.jobs());
         }
+        return resume(bench, jobs, backlog);
+    }
+
+    /** Works on a backlog that is there already. */
+    static PlainTurn resume(Bench bench, PlainJobs jobs, Backlog backlog) throws Exception {
         PlainTurn turn = new PlainTurn(backlog);
         Usage before = bench.usage();
         turn.start = System.nanoTime();
