@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.cursor.OpenMessageWriteRepository;
 import dev.lockstep.testing.CitusCluster;
 import java.sql.Connection;
 import java.sql.ParameterMetaData;
@@ -29,7 +30,7 @@ class UpdatesOnCitus {
     /** Only the running code knows the types of arrays, so here the names of their columns tell them. All others are numbers. */
     private static final Map<String, String> TYPES = Map.of(
         "tenant|token|holder|message_id|.*lease_id", "uuid", "(is|has)_.*|failed|given_up", "boolean",
-        "due_at|ends_at|pushed_at", "timestamptz", ".*(group|name|key)|namespace|queue|error|metadata|matches", "text");
+        "due_at|ends_at|pushed_at", "timestamptz", ".*(group|name|key)|namespace|queue|error|detail|metadata|matches", "text");
 
     @Test
     void citusPlansEveryUpdateAndDeletion() throws ReflectiveOperationException, SQLException {
@@ -39,6 +40,8 @@ class UpdatesOnCitus {
         new SchemaMigration(cluster.database().dataSource(), new Schema(Schema.IN_CODE), "the cluster").run(Duration.ofMinutes(1));
         Map<String, String> updates = PortableStatementsIT.statementsOfRepositories();
         updates.values().removeIf(WHOLE_UPDATE.asMatchPredicate().negate());
+        // this part of two other statements cannot stand alone
+        updates.remove(OpenMessageWriteRepository.class.getName() + ".END");
         assertTrue(updates.size() > 50);
         try (Connection connection = cluster.database().open()) {
             assertAll(updates.entrySet().stream()
