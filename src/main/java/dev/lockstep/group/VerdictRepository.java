@@ -55,7 +55,7 @@ public class VerdictRepository extends PipelineRepository {
 
     /**
      * A query that gives each {@code message_offset} of the rows {@code m} its verdict {@code is_match}, or null. They may lie far apart.
-     * It unpacks each list of matches once, and {@code width_bucket} searches it by bisection.
+     * It collects the matches once for each stretch of 2,048 offsets, and {@code width_bucket} searches them by bisection.
      */
     static String on(String messages, String queueId, String cursor) {
         String rows = """
@@ -64,11 +64,16 @@ public class VerdictRepository extends PipelineRepository {
             .formatted(queueId, cursor);
         return """
             select x as message_offset,
-                case when x >= v.first_offset then v.matches[width_bucket(x, v.matches)] is not distinct from x end as is_match
-            from (select (select v.end_offset from %2$s and v.end_offset > m.message_offset order by v.end_offset limit 1) as end_offset,
-                      array_agg(m.message_offset) as offsets
-                  from %1$s group by 1) w
-            left join lateral (select v.first_offset, v.matches[:] as matches from %2$s and v.end_offset = w.end_offset offset 0) v on true
+                case when x >= k.first and x < k.until then k.matches[width_bucket(x, k.matches)] is not distinct from x end as is_match
+            from (select array_agg(m.message_offset) as offsets, min(m.message_offset) as low, max(m.message_offset) as high
+                  from %1$s group by m.message_offset / 2048) w
+            cross join lateral (
+                select min(v.first_offset) as first, max(v.end_offset) as until,
+                    array_agg(y order by y) filter (where y between w.low and w.high) as matches
+                from ((select v.* from %2$s and v.end_offset > w.low and v.end_offset <= w.high)
+                      union all
+                      (select v.* from %2$s and v.end_offset > w.high order by v.end_offset limit 1)) v
+                left join lateral unnest(v.matches[width_bucket(w.low, v.matches):width_bucket(w.high, v.matches)]) y on true) k
             cross join unnest(w.offsets) x""".formatted(messages, rows);
     }
 
