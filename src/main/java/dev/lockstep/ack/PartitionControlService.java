@@ -118,7 +118,8 @@ public class PartitionControlService {
         }
         AckDecision decision = AckDecision.skip(caller.tenant(), ack, reason == null ? "" : reason, locked.state(), locked.changes());
         if (!decision.results().get(0).outcome().isSuccess()) {
-            throw notNext();
+            throw locked.cursor().isShared() && !locked.state().found(ack).isEmpty() && !locked.state().isSettled(ack)
+                ? conflict("this is not the next message of the group; to remove a job that has not been delivered, cancel it") : notNext();
         }
         write(locked, List.of(decision));
     }

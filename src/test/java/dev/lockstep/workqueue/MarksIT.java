@@ -3,6 +3,7 @@ package dev.lockstep.workqueue;
 import static dev.lockstep.testing.TestQueue.payloads;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.jobs.TestJobs;
 import dev.lockstep.testing.Broker;
@@ -145,6 +146,7 @@ class MarksIT {
         assertEquals(200, queue.control("skip", "transactionId", "bad").status());
         assertEquals(409, queue.control("skip", "transactionId", "bad").status());
         assertEquals(409, queue.control("skip", "transactionId", "c").status());
+        assertTrue(queue.control("skip", "transactionId", "b").text().contains("cancel it"));
         assertEquals(List.of("bad"), payloads(queue.deadLetters()));
         assertEquals(List.of("f", "b", "a", "d", "last"), queue.drain("g"));
     }
