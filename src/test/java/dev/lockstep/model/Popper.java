@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.model.Ack.Status;
 import dev.lockstep.model.Task.Lease;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -196,10 +197,14 @@ final class Popper {
     }
 
     private void ack(Delivery delivery, Ack ack, boolean wantsLease) {
+        ack(delivery, ack, wantsLease, false);
+    }
+
+    private void ack(Delivery delivery, Ack ack, boolean wantsLease, boolean needsOffset) {
         Got got = delivery.got();
         String group = delivery.group();
         boolean withLease = wantsLease || !history.judge.isSure(model -> model.reader(group, got.partition()).isUnambiguous(got.id()));
-        Long offset = history.dice.percent(50) ? got.offset() : null;
+        Long offset = history.dice.percent(50) || needsOffset ? got.offset() : null;
         Map<String, Object> body = body(delivery, ack, withLease, offset != null);
         boolean inStep = history.dice.percent(25);
         if (inStep) {
@@ -272,7 +277,9 @@ final class Popper {
         List<Delivery> popped;
         do {
             popped = pop(group, partition, 100, false);
-            popped.forEach(one -> ack(one, Ack.COMPLETED, true));
+            // an ack by id may settle another message with that id, which a later ack by offset would only repeat
+            List<String> ids = popped.stream().map(one -> one.got().id()).toList();
+            popped.forEach(one -> ack(one, Ack.COMPLETED, true, Collections.frequency(ids, one.got().id()) > 1));
         } while (!popped.isEmpty());
     }
 }
