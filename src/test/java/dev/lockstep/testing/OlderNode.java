@@ -1,5 +1,7 @@
 package dev.lockstep.testing;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.time.Duration;
 import java.util.UUID;
 import org.awaitility.Awaitility;
@@ -38,6 +40,9 @@ public final class OlderNode implements AutoCloseable {
     }
 
     private boolean isUpgradeUnderWay() {
-        return node.get("/api/v1/attention").text().contains("older_nodes");
+        boolean isOn = database.number("select count(*) from lockstep.system_switch where name = 'format_9_nodes' and is_on") > 0;
+        // this route makes the node read all switches
+        assertEquals(200, node.get("/api/v1/system/maintenance/pop").status());
+        return isOn;
     }
 }
