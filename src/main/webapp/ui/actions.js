@@ -1,9 +1,9 @@
 // Everything that changes something goes through one dialog. It says before what will change, and afterwards what the server did.
 import { render } from './lib/lit-html.js'
 import { call, curl } from './api.js'
+import { dialog, openDialog } from './dialog.js'
 import { command, html, icon, nothing, refresh, repeat, tell } from './ui.js'
 
-const dialog = document.getElementById('dialog')
 let asked = null
 
 /**
@@ -22,10 +22,9 @@ let asked = null
  * @param action.told the server's answer in words
  */
 export function ask(action) {
-  asked = { fields: [], button: 'OK', ...action, values: {}, error: null, warnings: [], busy: false, counted: undefined, confirmed: !action.typed }
-  asked.values = initialValues(asked.fields)
-  draw()
-  dialog.showModal()
+  const question = { fields: [], button: 'OK', ...action, values: {}, error: null, warnings: [], busy: false, counted: undefined, confirmed: !action.typed }
+  question.values = initialValues(question.fields)
+  openDialog(() => { asked = question; draw() }, () => { asked = null })
   // the close button comes first in the page, but nobody starts there
   dialog.querySelector('.field input, .field select, .field textarea, footer button')?.focus()
   count()
@@ -50,6 +49,9 @@ async function count() {
   }
 }
 
+/** A question may be dismissed while its call runs. */
+const isShown = question => asked === question && dialog.open
+
 async function send(event) {
   event.preventDefault()
   const current = asked
@@ -67,17 +69,18 @@ async function send(event) {
     const answer = await call(...request)
     const done = current.told(answer, current.values) ?? 'Done.'
     const warnings = answer?.warnings ?? []
-    if (asked === current && warnings.some(fieldOf)) {
+    if (isShown(current) && warnings.some(fieldOf)) {
       Object.assign(current, { busy: false, warnings, done })
       drawRemarks()
     } else {
-      dialog.close()
+      if (isShown(current)) dialog.close()
       tell([done, ...warnings].join(' '))
     }
     current.then?.(answer, current.values)
   } catch (e) {
     Object.assign(current, { busy: false, error: e.status === 0 ? 'The server did not respond, so the outcome is unknown. Check the current state on this page.' : e.message })
-    drawRemarks()
+    if (isShown(current)) drawRemarks()
+    else tell(current.error, true)
   }
   refresh()
 }
@@ -97,7 +100,6 @@ const remarks = field => [[asked.error, 'problem'], ...asked.warnings.map(warnin
   .map(([sentence, kind]) => html`<p class="remark ${kind}" role="alert">${field ? labelled(sentence) : sentence}</p>`)
 
 function drawRemarks() {
-  if (!asked) return
   draw()
   dialog.querySelector('.remark')?.scrollIntoView({ block: 'center' })
 }
@@ -152,11 +154,8 @@ function draw() {
       <button class=${danger ? 'danger' : 'primary'} ?disabled=${busy || !confirmed || asked.awaitsCount && counted === undefined}>${busy ? 'Working…' : button}</button></footer>
   </form>`, dialog)
 }
-// a new question starts with new inputs
-dialog.addEventListener('close', () => { render(nothing, dialog); asked = null })
 
 /** Shows text that needs no call, such as the keyboard shortcuts. */
 export function show(title, content) {
-  render(html`<div><header><h2 id="dialog-title">${title}</h2><button type="button" class="plain" aria-label="Close" @click=${() => dialog.close()}>${icon('close')}</button></header>${content}</div>`, dialog)
-  dialog.showModal()
+  openDialog(() => render(html`<div><header><h2 id="dialog-title">${title}</h2><button type="button" class="plain" aria-label="Close" @click=${() => dialog.close()}>${icon('close')}</button></header>${content}</div>`, dialog))
 }

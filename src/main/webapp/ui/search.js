@@ -1,6 +1,7 @@
 // One field finds queues, groups, partitions, messages, timers, keys, pages and commands.
 import { render } from './lib/lit-html.js'
 import { call, path } from './api.js'
+import { dialog, openDialog } from './dialog.js'
 import { compact, group } from './format.js'
 import { pause, resume, subject } from './pauses.js'
 import { push } from './push.js'
@@ -13,7 +14,6 @@ const PLACES = { Overview: '#/', Queues: '#/queues', 'Dead letters': '#/dead-let
   Storage: '#/storage', 'Audit log': '#/audit' }
 const DELAY = 150
 const LIMIT = 8
-const dialog = document.getElementById('dialog')
 let state
 
 const waits = queue => queue.waiting > queue.retrying ? `${compact(queue.waiting - queue.retrying)} waiting` : nothing
@@ -41,11 +41,11 @@ const VERBS = [
  * @param commands further ones: {icon, name, run}
  */
 export function open(me, commands) {
-  state = { me, commands, text: '', found: null, acts: [], error: null, loading: null, at: 0 }
-  draw()
-  dialog.classList.add('palette')
-  dialog.addEventListener('close', () => { dialog.classList.remove('palette'); state.loading?.abort() }, { once: true })
-  dialog.showModal()
+  openDialog(() => {
+    state = { me, commands, text: '', found: null, acts: [], error: null, loading: null, at: 0 }
+    dialog.classList.add('palette')
+    draw()
+  }, () => state.loading?.abort())
 }
 
 /** Where a text may be that nothing has in its name: in the messages of the open queue, or of those that need attention most. */
@@ -111,10 +111,9 @@ function choose({ link, run, text }) {
     input.focus()
     return type(text)
   }
-  // the command may open the same dialog again
-  if (run) dialog.addEventListener('close', () => run(), { once: true })
   if (link) location.hash = link
   dialog.close()
+  run?.()
 }
 
 function press(event, all) {

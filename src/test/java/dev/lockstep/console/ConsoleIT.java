@@ -358,6 +358,46 @@ class ConsoleIT implements AfterAnOutage, QueueJobs, QueueStates, TrueToTheData,
         broker.http().delete(path);
     }
 
+    /** A browser tells of a dialog's end with its next frame. On a busy machine, the next dialog may be open by then. */
+    @Test
+    void aDialogThatOpensRightAfterAnotherKeepsItsOwnContent() {
+        browser.open("#/schedules");
+        assertEquals(List.of("Second, b", "palette: Search, ", "Third, c", "Help, "), browser.run("""
+            const [{ ask, show }, search] = await Promise.all([import('/ui/actions.js'), import('/ui/search.js')])
+            const dialog = document.querySelector('dialog')
+            const question = (title, value) => () => ask({ title, fields: [{ name: 'x', value }] })
+            question('First', 'b')()
+            const seen = []
+            const dialogs = [question('Second', 'b'), () => search.open(null, []), question('Third', 'c'), () => show('Help', '')]
+            for (const next of dialogs) {
+              dialog.querySelectorAll('input').forEach(input => { input.value = 'typed' })
+              const told = new Promise(done => dialog.addEventListener('close', () => setTimeout(done), { once: true }))
+              dialog.close()
+              next()
+              await told
+              seen.push((dialog.className && `${dialog.className}: `) + dialog.querySelector('h2')?.textContent + ', '
+                + (dialog.querySelector('input')?.value ?? ''))
+            }
+            return seen"""));
+    }
+
+    @Test
+    void aLateAnswerIsShownAndLeavesTheNextDialogOpen() {
+        browser.open("#/schedules");
+        Map.of("api/v1/me", "Asked.", "api/v1/schedules/" + Broker.unique("none"), "not found").forEach((path, answer) -> {
+            browser.run("""
+                const { ask } = await import('/ui/actions.js')
+                ask({ title: 'First', request: () => ['GET', arguments[0]], told: () => 'Asked.' })
+                document.querySelector('dialog form').requestSubmit()
+                document.querySelector('dialog').close()
+                ask({ title: 'Second' })""", path);
+            browser.awaitText("#results", answer);
+            browser.awaitText("dialog[open] h2", "Second");
+            browser.press("Cancel");
+        });
+        assertTrue(browser.complaints().stream().allMatch(complaint -> complaint.contains("404")));
+    }
+
     @Test
     void createsRunsPausesAndDeletesASchedule() {
         Broker broker = Broker.ofTestServer();
