@@ -33,7 +33,7 @@ record AckRules(Reader reader) {
             if (lease != null || !reader.shared && reader.isLeased()) {
                 require(mayRepeatTwin, "the ack of %s is accepted without its lease", named);
             } else if (ack.status() == Status.COMPLETED ? !(mayRepeatTwin && reader.queue.either())
-                : (reader.shared || named.get(0).lease != null) && reader.queue.either()) {
+                : (reader.shared || named.get(0).lease != null || named.get(0).mayKeepExpiredLease) && reader.queue.either()) {
                 settle(oneOf(named), ack);
             }
         }

@@ -129,7 +129,11 @@ record PopRules(Reader reader) {
             require(delivered.contains(left) || delivered.stream().noneMatch(task -> comesBefore(left, task)), "%s comes first", left);
         }
         if (!reader.shared && !delivered.isEmpty()) {
-            reader.open.values().forEach(task -> task.lease = null);
+            boolean isHandler = lease != null && lease.until() == Message.NEVER;
+            for (Task task : reader.open.values()) {
+                task.mayKeepExpiredLease = isHandler && (task.lease != null || task.mayKeepExpiredLease);
+                task.lease = null;
+            }
         }
         for (Task task : delivered) {
             task.lease = lease;

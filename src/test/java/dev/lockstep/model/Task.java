@@ -5,6 +5,8 @@ final class Task {
     final Message message;
     /** The last one, also if it has expired; null if it was ended in another way. */
     Lease lease;
+    /** A handler has taken it after its lease expired. If that handler has only rolled back, the server still has the old lease. */
+    boolean mayKeepExpiredLease;
     boolean wasDelivered;
     /** It was given back behind another message of an ordered batch. So on a work queue it waits like one that was never delivered. */
     boolean waitsAnew;
@@ -59,7 +61,7 @@ final class Task {
 
     @Override
     public String toString() {
-        return message + (wasDelivered ? " delivered" : "") + (waitsAnew ? " in order" : "")
+        return message + (wasDelivered ? " delivered" : "") + (waitsAnew ? " in order" : "") + (mayKeepExpiredLease ? " once leased" : "")
             + (lease == null ? "" : " " + lease.name() + " until " + lease.until())
             + (turn == Turn.UNKNOWN ? "" : " " + turn) + (turn == Turn.BEHIND ? " " + endAtReturn : "")
             + retries + (error.isEmpty() ? "" : " '" + error + "'")
