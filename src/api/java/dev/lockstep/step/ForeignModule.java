@@ -181,12 +181,9 @@ final class ForeignModule extends SimpleModule {
 
         @Override
         public @Nullable Object getNullValue(DeserializationContext context) {
-            return tree.readNull().orElse(null);
-        }
-
-        @Override
-        public @Nullable Object getAbsentValue(DeserializationContext context) {
-            return null;
+            JsonParser input = context.getParser();
+            return input != null && input.hasToken(JsonToken.VALUE_NULL) && input.getParsingContext().inRoot()
+                ? tree.readNull().orElse(null) : null;
         }
     }
 }

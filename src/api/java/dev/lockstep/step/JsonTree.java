@@ -80,7 +80,7 @@ public final class JsonTree {
         }
     }
 
-    /** The library's object for JSON's null. Empty if that is read as Java's null. */
+    /** The library's object for a whole payload of null. Empty if that is read as Java's null, as null in a field always is. */
     public Optional<Object> readNull() {
         return base == Json.class || base.getName().equals(JACKSON_2) ? Optional.empty() : read("null");
     }

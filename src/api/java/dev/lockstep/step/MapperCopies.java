@@ -1,6 +1,8 @@
 package dev.lockstep.step;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializerProvider;
 import java.lang.ref.SoftReference;
 import java.util.Arrays;
 import java.util.Collections;
@@ -25,10 +27,7 @@ final class MapperCopies {
         if (original.getRegisteredModuleIds().contains(ForeignModule.class.getName())) {
             return original;
         }
-        // Jackson replaces these objects when a setting changes
-        List<?> settings = Arrays.asList(original.getSerializationConfig(), original.getDeserializationConfig(),
-            original.getSerializerFactory(), original.getDeserializationContext(), original.getInjectableValues(),
-            original.getVisibilityChecker(), original.mixInCount());
+        List<?> settings = settingsOf(original);
         SoftReference<Copy> cached = COPIES.get(original);
         Copy copy = cached == null ? null : cached.get();
         if (copy == null || !copy.settings().equals(settings)) {
@@ -38,9 +37,22 @@ final class MapperCopies {
         return copy.mapper();
     }
 
+    /** When one of these is replaced, the copy is out of date. */
+    private static List<?> settingsOf(ObjectMapper mapper) {
+        JsonFactory streams = mapper.getFactory();
+        SerializerProvider writers = mapper.getSerializerProvider();
+        return Arrays.asList(mapper.getSerializationConfig(), mapper.getDeserializationConfig(), mapper.getSerializerFactory(),
+            mapper.getDeserializationContext(), mapper.getInjectableValues(), mapper.getVisibilityChecker(), mapper.mixInCount(),
+            writers, writers.getDefaultNullKeySerializer(), writers.getDefaultNullValueSerializer(),
+            streams.getGeneratorFeatures(), streams.getParserFeatures(), streams.getCharacterEscapes(), streams.streamReadConstraints(),
+            streams.getInputDecorator(), streams.getOutputDecorator());
+    }
+
+    /** Shares the original's configuration, because Jackson changes subtypes, inclusions and formats there in place. */
     private static ObjectMapper copyOf(ObjectMapper original) {
         try {
-            return original.copy().registerModule(new ForeignModule());
+            return original.copy().registerModule(new ForeignModule())
+                .setConfig(original.getSerializationConfig()).setConfig(original.getDeserializationConfig());
         } catch (RuntimeException e) {
             Typos.warn("The mapper " + original.getClass().getName() + " cannot be copied, so it writes the JSON trees of other libraries"
                 + " as beans. Override copy(): " + e);

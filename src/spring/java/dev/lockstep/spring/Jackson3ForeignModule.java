@@ -174,12 +174,9 @@ final class Jackson3ForeignModule extends SimpleModule {
 
         @Override
         public @Nullable Object getNullValue(DeserializationContext context) {
-            return tree.readNull().orElse(null);
-        }
-
-        @Override
-        public @Nullable Object getAbsentValue(DeserializationContext context) {
-            return null;
+            JsonParser input = context.getParser();
+            return input != null && input.hasToken(JsonToken.VALUE_NULL) && input.streamReadContext().inRoot()
+                ? tree.readNull().orElse(null) : null;
         }
     }
 }

@@ -5,14 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.deser.std.NullifyingDeserializer;
+import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.google.gson.JsonElement;
@@ -22,7 +28,9 @@ import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
+import java.io.IOException;
 import java.io.StringReader;
+import java.math.BigDecimal;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +38,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.json.JSONArray;
 import org.json.JSONObject;
@@ -91,7 +100,7 @@ class JsonTreesTest {
 
     @Test
     void readsATreeInAField() {
-        assertEquals(new Envelope(jsonp(TEXT).asJsonObject(), JsonValue.NULL, 2),
+        assertEquals(new Envelope(jsonp(TEXT).asJsonObject(), null, 2),
             new Json("{\"body\":" + TEXT + ",\"extra\":null,\"type\":\"envelope\",\"version\":2}").as(Event.class));
         assertEquals(new Envelope(null, null, 0), new Json("{\"type\":\"envelope\",\"body\":null}").as(Event.class));
     }
@@ -136,6 +145,35 @@ class JsonTreesTest {
         own.setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
         assertEquals("{\"unit_price\":1}", Json.of(new Line(1), own).text());
         assertEquals(Set.of(), own.getRegisteredModuleIds());
+    }
+
+    record Paid(String note, BigDecimal sum) implements Event {
+    }
+
+    static Stream<Consumer<ObjectMapper>> changesInPlace() {
+        return Stream.of(mapper -> mapper.registerSubtypes(new NamedType(Paid.class, "paid")),
+            mapper -> mapper.setDefaultPropertyInclusion(JsonInclude.Include.NON_NULL),
+            mapper -> mapper.configOverride(BigDecimal.class).setFormat(JsonFormat.Value.forShape(JsonFormat.Shape.STRING)),
+            mapper -> mapper.enable(JsonGenerator.Feature.WRITE_BIGDECIMAL_AS_PLAIN),
+            mapper -> mapper.getSerializerProvider().setNullValueSerializer(new JsonSerializer<>() {
+                @Override
+                public void serialize(Object none, JsonGenerator output, SerializerProvider context) throws IOException {
+                    output.writeString("");
+                }
+            }));
+    }
+
+    @ParameterizedTest
+    @MethodSource("changesInPlace")
+    void followsAChangeThatJacksonMakesInPlace(Consumer<ObjectMapper> change) throws IOException {
+        ObjectMapper mapper = new ObjectMapper();
+        Json.of(new Line(1), mapper);
+        change.accept(mapper);
+
+        Paid paid = new Paid(null, new BigDecimal("1E+3"));
+        assertEquals(mapper.writeValueAsString(paid), Json.of(paid, mapper).text());
+        mapper.registerSubtypes(new NamedType(Paid.class, "paid"));
+        assertEquals(new Paid(null, null), new Json("{\"type\":\"paid\"}").as(Event.class, mapper));
     }
 
     @Test
