@@ -17,9 +17,12 @@ public final class AckError {
     private static final String SEPARATOR = "\n[causes]\n";
     private static final int MAX_CAUSES = 20;
     private static final int MAX_CHARACTERS_OF_A_CAUSE = 2000;
-    /** The exceptions of Jackson, JSON-P, JSON-B, JAXB, Gson, org.json and Kotlin, and of Spring's converters. */
-    private static final Pattern OF_A_MAPPER =
-        Pattern.compile(".*\\.(jackson|json|xml\\.bind|gson)\\..*|kotlinx\\.serialization\\..*|.*MessageConversionException");
+    /** The exceptions of the common JSON libraries, even if they are shaded, of JAXB, and of Spring's converters. */
+    private static final Pattern OF_A_MAPPER = Pattern.compile("(.*\\.)?((fasterxml|tools|codehaus)\\.jackson|google\\.gson|xml\\.bind"
+        + "|(jakarta|javax|org|groovy|minidev|vertx\\.core|springframework\\.boot)\\.json|kotlinx\\.serialization)\\..*"
+        + "|.*MessageConversionException");
+    /** Bean Validation throws exactly this class if a validator has thrown, as one that parses a value may. */
+    private static final String OF_A_VALIDATOR = "jakarta.validation.ValidationException";
     /** Lockstep's own explanation, which quotes no value. Its cause comes from a converter of any kind. */
     private static final Pattern EXPLAINED = Pattern.compile("[\\w.]+: (the payload )?cannot be read as ");
     /** Lockstep's advice on a class, in which it repeats the mapper's. */
@@ -56,9 +59,9 @@ public final class AckError {
             .map(start -> text.substring(0, start) + instead).orElse(text);
     }
 
-    /** Whether a mapping has failed, so that the exception or one of its causes may quote the payload. */
+    /** Whether a mapping or a validator has failed, so that the exception or one of its causes may quote the payload. */
     public static boolean mayQuotePayload(Throwable failure) {
-        return chain(failure).anyMatch(one -> isExplained(one) || isOfAMapper(one));
+        return chain(failure).anyMatch(one -> isExplained(one) || isOfAMapper(one) || one.getClass().getName().equals(OF_A_VALIDATOR));
     }
 
     /** Returns the text for an ack: the error, and the causes of the exception if it has any. */
