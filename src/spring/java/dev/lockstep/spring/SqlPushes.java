@@ -7,6 +7,7 @@ import dev.lockstep.step.Push;
 import dev.lockstep.step.Timer;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Objects;
 import javax.sql.DataSource;
@@ -104,15 +105,22 @@ final class SqlPushes {
     /** Uses the connection of the finished transaction, because a burst that asked for second ones would exhaust the pool. */
     private static boolean commitAlone(String queue, ConnectionCallback<Boolean> call, Connection connection) throws SQLException {
         boolean autoCommit = connection.getAutoCommit();
-        Ending ending = () -> {
-            connection.rollback();
-            connection.setAutoCommit(autoCommit);
-        };
+        Ending restore = () -> connection.setAutoCommit(autoCommit);
         connection.setAutoCommit(false);
-        try (ending) {
-            Boolean result = explained(queue, call, connection);
-            connection.commit();
-            return Boolean.TRUE.equals(result);
+        try (restore; Statement statement = connection.createStatement()) {
+            // a failed push must not undo the listener's own SQL. Some pools miss an open transaction after JDBC's savepoints
+            Ending undo = connection::rollback;
+            try {
+                statement.execute("savepoint lockstep_push");
+                undo = () -> statement.execute("rollback to savepoint lockstep_push");
+                Boolean result = explained(queue, call, connection);
+                undo = connection::rollback;
+                connection.commit();
+                return Boolean.TRUE.equals(result);
+            } catch (SQLException | RuntimeException | Error failure) {
+                undo.closeAfter(failure);
+                throw failure;
+            }
         }
     }
 
@@ -120,6 +128,14 @@ final class SqlPushes {
     private interface Ending extends AutoCloseable {
         @Override
         void close() throws SQLException;
+
+        default void closeAfter(Throwable failure) {
+            try {
+                close();
+            } catch (SQLException e) {
+                failure.addSuppressed(e);
+            }
+        }
     }
 
     private static @Nullable Boolean explained(String queue, ConnectionCallback<Boolean> call, Connection connection) throws SQLException {

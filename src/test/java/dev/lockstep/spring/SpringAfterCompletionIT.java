@@ -164,10 +164,14 @@ class SpringAfterCompletionIT extends OnSharedServer {
         void afterARejectedList(String queue) {
             List<String> payloads = IntStream.rangeClosed(0, 2000).mapToObj(n -> n < 2000 ? "small" : "x".repeat(2 << 20)).toList();
             transactions.executeWithoutResult(status -> {
-                context.publishEvent(new Later(() -> lockstep.pushAll(queue, payloads)));
+                context.publishEvent(new Later(() -> {
+                    context.getBean(JdbcTemplate.class).update("insert into spring_row (name) values ('audit')");
+                    lockstep.pushAll(queue, payloads);
+                }));
                 context.publishEvent(new Later(() -> lockstep.push(queue, "next")));
             });
             assertInstanceOf(DataAccessException.class, failures.poll());
+            assertEquals(List.of("audit"), Row.names());
         }
 
         /** Lockstep's connection still has an open transaction, which the push must not commit. */
