@@ -88,7 +88,8 @@ final class FailedCalls {
             return Set.of("kv_disabled", "timers_disabled", "queue_full", "http_401", "body_too_slow").contains(refused.code());
         }
         if (failure instanceof StepFailedException failed) {
-            return !Gateways.refuseBodiesWith(failed.code()) && !Set.of("internal", "http_500", FORBIDDEN).contains(failed.code());
+            // a finished job outwaits the other refusals of a gateway, which only cost a failure its text
+            return !Set.of("internal", "http_400", "http_403", "http_413", "http_500", FORBIDDEN).contains(failed.code());
         }
         if (failure instanceof CallFailedException call) {
             return !Gateways.refuseBodiesWith("http_" + call.status()) && !Set.of(404, 405, 500).contains(call.status());

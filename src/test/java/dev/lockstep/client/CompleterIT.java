@@ -313,6 +313,24 @@ class CompleterIT {
         assertEquals(List.of("0@1"), List.copyOf(calls));
     }
 
+    @ParameterizedTest
+    @CsvSource({"406, false", "422, true"})
+    void aSuccessOutwaitsAPassingRefusalOfAGateway(int status, boolean pushes) throws IOException {
+        TestQueue next = new TestQueue();
+        queue.configure("retryLimit", 0);
+        patience = Duration.ZERO;
+        subscription = subscription.batchAcks(false);
+        acksPass.complete(null);
+        consume((message, delivery) -> pushes ? new Step().push(next.name(), 1) : null);
+        gateway.refuse(status, body -> body.contains("operations") && gateway.steps() <= 1);
+
+        queue.push(0);
+
+        await().until(() -> queue.depth("g") == 0);
+        assertEquals(List.of(), queue.deadLetters());
+        assertEquals(List.of("0@1"), List.copyOf(calls));
+    }
+
     @Test
     void aSuccessWhoseTokenAGatewayRefusesUsesNoRetry() throws IOException {
         queue.configure("retryLimit", 0);
