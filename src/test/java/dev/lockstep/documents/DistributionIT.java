@@ -100,6 +100,7 @@ class DistributionIT {
         await().untilAsserted(() -> Programs.assertSucceeds("env", "LOCKSTEP_PORT=" + port, home.resolve("bin/healthcheck")));
         Programs.assertSucceeds(home.resolve("bin/move-database"), "--help");
         assertAll(() -> comparison.assertLimitsBodies(64 << 20), comparison::assertLikeStock, () -> assertKeepsItsOwnRules(visitor, ""),
+            () -> assertIsGuarded(visitor, "/own-security"), () -> assertIsGuarded(visitor, "/own-apis"),
             () -> assertWarnsOf(home.resolve("served.log"), "ROOT.war cannot be reached.*LOCKSTEP_CONTEXT_ROOT.*"));
 
         launcher.destroy();
@@ -192,14 +193,20 @@ class DistributionIT {
     }
 
     private void addApplications() {
-        Stream.concat(WebApplications.compared().stream(), WebApplications.demanding().stream())
+        Stream.of(WebApplications.compared(), WebApplications.demanding(), WebApplications.bundling()).flatMap(List::stream)
             .forEach(application -> WebApplications.write(application, home.resolve("standalone/deployments")));
+    }
+
+    private static void assertIsGuarded(Visitor visitor, String application) throws IOException {
+        assertEquals("401", visitor.get(application + "/api/admin/users"), application);
+        assertEquals("200 secret", visitor.get(application + "/api/admin/users?key=open%20sesame"), application);
     }
 
     /** One warning for each application that needs one, and none for the others. */
     private static void assertWarnsOf(Path log, String... first) throws IOException {
         assertLinesMatch(Stream.concat(Stream.of(first), Stream.of("batch.war uses Jakarta Batch.*install-into-wildfly.*",
-                "elsewhere.war cannot be reached.*jboss-web.xml.*", "soap.war uses SOAP.*install-into-wildfly.*")),
+                "elsewhere.war cannot be reached.*jboss-web.xml.*", "own-tokens.war uses the server's MicroProfile JWT.*",
+                "soap.war uses SOAP.*install-into-wildfly.*")),
             Files.readAllLines(log).stream().filter(line -> line.matches(".*WARN .*\\.war (uses|cannot be reached|is not).*"))
                 .map(line -> line.substring(line.indexOf(") ") + 2)).sorted());
     }

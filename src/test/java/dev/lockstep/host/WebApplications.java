@@ -11,8 +11,13 @@ import dev.lockstep.host.app.QuietStreams;
 import dev.lockstep.host.app.Servlets;
 import dev.lockstep.host.app.Soap;
 import dev.lockstep.host.app.TokenApi;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.exporter.ZipExporter;
@@ -77,6 +82,21 @@ public final class WebApplications {
             war("elsewhere").add(new StringAsset(
                 "<jboss-web><server-instance>default-server</server-instance><virtual-host>default-host</virtual-host></jboss-web>"),
                 "WEB-INF/jboss-web.xml"));
+    }
+
+    /** Those that contain libraries which the server has too. */
+    public static List<WebArchive> bundling() {
+        return List.of(war("own-security").merge(guarded()).addAsLibraries(ofServer("jakarta\\.security\\.enterprise|nimbus-jose-jwt")),
+            war("own-apis").merge(guarded()).addAsLibraries(ofServer("jakarta\\.security\\.enterprise-api")),
+            war("own-tokens").merge(tokens()).addAsLibraries(ofServer("microprofile-jwt-auth-api")));
+    }
+
+    private static File[] ofServer(String names) {
+        try (Stream<Path> files = Files.walk(Path.of(System.getProperty("test.server.home"), "modules"))) {
+            return files.map(Path::toFile).filter(file -> file.getName().matches("(" + names + ")-.*\\.jar")).toArray(File[]::new);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** One that cannot even be deployed there. */

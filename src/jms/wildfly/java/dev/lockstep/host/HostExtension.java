@@ -100,6 +100,7 @@ public class HostExtension implements Extension {
                     if (dedicated) {
                         // before a message-driven bean or a missing class fails the deployment
                         target.addDeploymentProcessor(NAME, Phase.PARSE, Phase.PARSE_WEB_DEPLOYMENT + 1, features);
+                        target.addDeploymentProcessor(NAME, Phase.PARSE, Phase.PARSE_WEB_DEPLOYMENT + 2, new BundledFeatures());
                         target.addDeploymentProcessor(NAME, Phase.POST_MODULE, Integer.MAX_VALUE - 2, placement);
                     }
                     target.addDeploymentProcessor(NAME, Phase.POST_MODULE, Integer.MAX_VALUE - 1, new SharedListener(root, maxBody));
