@@ -20,19 +20,39 @@ final class PersistenceUnits {
     private static final String DESCRIPTOR = "META-INF/persistence.xml";
     /** WildFly stores what {@code jboss-cli.sh} has added under the name {@code content}. */
     private static final Pattern ARCHIVE = Pattern.compile("(?i).*(\\.(war|ear|jar)|/content)");
+    private static final Pattern STORED = Pattern.compile("\\bsha1=\"(\\p{XDigit}{2})(\\p{XDigit}+)\"");
 
     private PersistenceUnits() {
     }
 
     static boolean areDeployedIn(Path server) {
         Path lockstep = server.resolve("deployments/lockstep.war");
-        return Stream.of("deployments", "data/content").anyMatch(folder -> {
-            try (Stream<Path> files = Files.walk(server.resolve(folder), FileVisitOption.FOLLOW_LINKS)) {
-                return files.filter(file -> !file.startsWith(lockstep)).anyMatch(PersistenceUnits::hasUnit);
-            } catch (IOException | UncheckedIOException missing) {
-                return false;
-            }
-        });
+        return Stream.concat(Stream.of(server.resolve("deployments")), addedByManagement(server)).flatMap(PersistenceUnits::filesBelow)
+            .filter(file -> !file.startsWith(lockstep)).anyMatch(PersistenceUnits::hasUnit);
+    }
+
+    /** The store also has copies of all that was ever in {@code deployments}, Lockstep included. No configuration lists those. */
+    private static Stream<Path> addedByManagement(Path server) {
+        Path configurations = server.resolve("configuration");
+        return filesBelow(configurations).filter(file -> configurations.equals(file.getParent()) && file.toString().endsWith(".xml"))
+            .flatMap(file -> STORED.matcher(textOf(file)).results())
+            .map(hash -> server.resolve("data/content").resolve(hash.group(1)).resolve(hash.group(2)));
+    }
+
+    private static Stream<Path> filesBelow(Path folder) {
+        try (Stream<Path> files = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
+            return files.toList().stream();
+        } catch (IOException | UncheckedIOException missing) {
+            return Stream.empty();
+        }
+    }
+
+    private static String textOf(Path file) {
+        try {
+            return Files.readString(file, StandardCharsets.ISO_8859_1);
+        } catch (IOException unreadable) {
+            return "";
+        }
     }
 
     private static boolean hasUnit(Path file) {

@@ -49,9 +49,11 @@ class DatabaseWaitIT {
     @ParameterizedTest
     @CsvSource({"deployments/shop.war, persistence.xml, true", "data/content/ab/cd/content, persistence.xml, true",
         "deployments/shop.war, beans.xml, false", "deployments/lockstep.war, persistence.xml, false",
-        "deployments/shop.war.old, persistence.xml, false"})
+        "deployments/shop.war.old, persistence.xml, false", "data/content/12/34/content, persistence.xml, false"})
     void waitsOnlyForAnApplicationWithAPersistenceUnit(String file, String descriptor, boolean expected, @TempDir Path server)
             throws IOException {
+        Files.writeString(Files.createDirectories(server.resolve("configuration")).resolve("standalone.xml"),
+            "<deployment name=\"shop.war\"><content sha1=\"abcd\"/></deployment>");
         Files.createDirectories(server.resolve(file).getParent());
         ShrinkWrap.create(WebArchive.class)
             .addAsLibrary(ShrinkWrap.create(JavaArchive.class, "entities.jar").addAsManifestResource(new StringAsset(""), descriptor))
