@@ -33,7 +33,8 @@ public final class ServerLog {
     public String firstError() {
         return lines().filter(line -> line.contains(FAILED_START)).map(line -> line.substring(line.indexOf(FAILED_START))).findFirst()
                 .or(() -> lines().filter(line -> line.contains(" ERROR ")).findFirst())
-                .or(() -> lines().reduce((line, next) -> next)).orElse("it wrote nothing");
+                .or(() -> lines().reduce((line, next) -> next))
+                .orElse("The server has logged nothing. See the lines above, and check JAVA_OPTS and JAVA_TOOL_OPTIONS");
     }
 
     private Stream<String> lines() {
