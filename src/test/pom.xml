@@ -304,7 +304,8 @@
     <profile>
       <id>bench</id>
       <properties>
-        <test.jvm/>
+        <!-- the launcher's options, for the peers and consumers in this JVM -->
+        <test.jvm>-XX:+UseTransparentHugePages -XX:SweeperThreshold=50 -XX:MaxInlineLevel=5 -XX:InlineSmallCode=1000</test.jvm>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <test.unit.phase>none</test.unit.phase>
         <test.includes>dev/lockstep/bench/Benchmark.java</test.includes>

@@ -61,6 +61,12 @@ final class ServerCommand {
         settings = Settings.of(values, SecretFiles.names(variables));
         portOffset = Integer.parseInt(values.getOrDefault("jboss.socket.binding.port-offset", "0"));
 
+        if (settings.flag(Setting.JVM_TUNING)) {
+            // the server's JVM reads these variables by itself
+            Stream<String> inherited = Stream.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
+                .flatMap(name -> words(variables.getOrDefault(name, "")).stream());
+            options.addAll(JvmTuning.ofThisJvm().optionsBeside(Stream.concat(inherited, usersOptions.stream()).toList()));
+        }
         if (Runtime.version().feature() < 25) {
             // 20 times a second by default, which is a tenth of what an idle server costs
             options.add("-XX:PerfDataSamplingInterval=1000");

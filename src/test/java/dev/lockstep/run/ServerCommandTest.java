@@ -140,6 +140,17 @@ class ServerCommandTest {
             .containsAll(List.of("-Duser.timezone=UTC", "-Xmx1g", "-XX:+ExitOnOutOfMemoryError")));
     }
 
+    @ParameterizedTest
+    @CsvSource({"JAVA_OPTS, '', true", "JAVA_OPTS, -Xmx3g -Duser.timezone=UTC, true", "LOCKSTEP_JVM_TUNING, false, false",
+        "JAVA_OPTS, -Dlockstep.jvm-tuning=false, false", "JAVA_OPTS, -XX:InlineSmallCode=7, false",
+        "SERVER_TOOL_OPTIONS, -XX:InlineSmallCode=7, false", "JAVA_TOOL_OPTIONS, -XX:InlineSmallCode=7, false",
+        "JDK_JAVA_OPTIONS, -XX:InlineSmallCode=7, false", "_JAVA_OPTIONS, -XX:InlineSmallCode=7, false"})
+    void tunesTheJvmUnlessTheUserSaysOtherwise(String variable, String value, boolean isTuned) throws IOException {
+        List<String> line = server(Map.of(variable, value)).command();
+
+        assertEquals(isTuned, JvmTuning.OPTIONS.stream().filter(option -> option.contains("InlineSmallCode")).allMatch(line::contains));
+    }
+
     @Test
     void seesSettingsThatAreGivenAsProperties() {
         ServerCommand command = new ServerCommand(Map.of("JAVA_OPTS", "-Dlockstep.pg.host=db"), List.of("-Dlockstep.port=7"));

@@ -1,5 +1,6 @@
 package dev.lockstep.testing;
 
+import dev.lockstep.run.JvmTuning;
 import dev.lockstep.run.LocalPostgres;
 import dev.lockstep.run.ServerLog;
 import java.io.IOException;
@@ -204,9 +205,10 @@ public final class ServerProcess implements AutoCloseable {
         return this;
     }
 
-    /** Uses the JVM's default options, for measurements. Other tests turn off what pays only in a long run. */
+    /** Uses the launcher's options of the JVM, for measurements. Other tests turn off what pays only in a long run. */
     public ServerProcess asInProduction() {
         javaOptions.removeIf(option -> option.startsWith("-XX") || option.startsWith("-Xms"));
+        javaOptions.addAll(JvmTuning.ofThisJvm().optionsBeside(javaOptions));
         return withApiDocument();
     }
 

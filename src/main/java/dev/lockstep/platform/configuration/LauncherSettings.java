@@ -22,7 +22,7 @@ final class LauncherSettings {
             throw new IllegalStateException("LOCKSTEP_TLS_KEY_STORE needs the launcher; give a server of your own an HTTPS listener");
         }
         List<String> given = Stream.of(Setting.EMBEDDED, Setting.EMBEDDED_PORT, Setting.DATA_DIR, Setting.LOG_FORMAT, Setting.STOP_DELAY_S,
-            Setting.WORK_DIR).filter(settings::isGiven).map(Setting::environmentVariable).toList();
+            Setting.WORK_DIR, Setting.JVM_TUNING).filter(settings::isGiven).map(Setting::environmentVariable).toList();
         if (!given.isEmpty() && System.getProperty("launcher.folder") == null) {
             LOG.log(Level.WARNING, "Without the launcher these have no effect: {0}", String.join(", ", given));
         }

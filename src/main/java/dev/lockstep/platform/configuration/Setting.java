@@ -34,6 +34,8 @@ public enum Setting {
         "How long health checks fail after SIGTERM while calls still work (the launcher's)."),
     WORK_DIR("lockstep.work-dir", Shape.text(""),
         "A folder for all that the server writes, instead of the one that it is installed in (the launcher's)."),
+    JVM_TUNING("lockstep.jvm-tuning", Shape.flag(true),
+        "Whether to add options that bring the JVM up to speed sooner (the launcher's)."),
     HTTP_THREADS("lockstep.http-threads", Shape.number("threads", 4, 4096, Setting.DEFAULT_HTTP_THREADS),
         "The number of requests processed at once, not counting long polls (the server's)."),
     IO_THREADS("lockstep.io-threads", Shape.number("threads", 1, 64, 1),
