@@ -61,7 +61,7 @@ record JobScenario(String name, Side product, String against, Side other, Durati
     }
 
     /** Only the profile {@code bench} has the peers' libraries, and compiles these classes. */
-    private static Side peer(String type, long millis) {
+    static Side peer(String type, long millis) {
         return bench -> (Jobs) Class.forName(Jobs.class.getPackageName() + "." + type).getDeclaredConstructor(Bench.class, Duration.class)
             .newInstance(bench, Duration.ofMillis(millis));
     }

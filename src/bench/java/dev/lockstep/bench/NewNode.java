@@ -21,6 +21,7 @@ import org.jspecify.annotations.NullMarked;
 /** A node that the launcher of some checkout runs on its embedded PostgreSQL. Its JVM can be frozen, and with it the compilers. */
 @NullMarked
 final class NewNode implements AutoCloseable {
+    private static final String JAVA_HOME = System.getProperty("bench.java-home", System.getProperty("java.home"));
     private static final Pattern PAUSE = Pattern.compile("\\[(\\d+)ms].* Total: (\\d+) ns");
     private static final Pattern PEAK_MEMORY = Pattern.compile("VmHWM:\\s+(\\d+) kB");
 
@@ -41,7 +42,7 @@ final class NewNode implements AutoCloseable {
             .redirectErrorStream(true).redirectOutput(home.resolve("output.log").toFile());
         Map<String, String> environment = command.environment();
         environment.keySet().retainAll(List.of("PATH", "JAVA_OPTS"));
-        environment.putAll(Map.of("JAVA_HOME", System.getProperty("java.home"), "LOCKSTEP_PORT", Integer.toString(port),
+        environment.putAll(Map.of("JAVA_HOME", JAVA_HOME, "LOCKSTEP_PORT", Integer.toString(port),
             "LOCKSTEP_MANAGEMENT_PORT", Integer.toString(FreePorts.next()), "LOCKSTEP_EMBEDDED_PORT", Integer.toString(databasePort),
             "JAVA_TOOL_OPTIONS", "-Xlog:safepoint:file=pauses.log:timemillis:filecount=0"));
         for (String word : words) {

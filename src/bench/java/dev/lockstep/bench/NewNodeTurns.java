@@ -13,11 +13,13 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class NewNodeTurns {
     static final String HEAD = """
-        | node | steps a second | relative | in the last minute | relative | compilers quiet after | compilers' CPU s \
+        | node | steps a second, first 3 minutes | relative | at the end | relative | compilers quiet after | compilers' CPU s \
         | most resident MiB | longest pause ms |
         |---|--:|--:|--:|--:|--:|--:|--:|--:|
         """;
     private static final int MINUTE = 60;
+    /** After this age the compilers get a higher priority, so that a longer run ends with warm nodes. */
+    private static final int NEW = 3 * MINUTE;
     /** The compilers are quiet once they take less than a twentieth of a core over so many turns. */
     private static final int QUIET_TURNS = 3;
     private static final double QUIET_CORES = 0.05;
@@ -39,6 +41,9 @@ final class NewNodeTurns {
     void takeTurn() throws Exception {
         List<Path> compilers = WarmUp.compilerThreads(node.pid());
         List<Long> before = compilers.stream().map(WarmUp::cpuNanos).toList();
+        if (age() > NEW) {
+            WarmUp.raisePriority(compilers);
+        }
         node.thaw();
         long start = System.currentTimeMillis();
         Totals done = work.call();
@@ -60,17 +65,19 @@ final class NewNodeTurns {
     /** A line of the table. */
     String comparedWith(NewNodeTurns reference) throws IOException {
         return String.format(Locale.ROOT, "| %s | %.0f | %.2f | %.0f | %.2f | %s | %.0f | %d | %.0f |%n", name,
-            rateSince(0), rateSince(0) / reference.rateSince(0), lastRate(), lastRate() / reference.lastRate(), quietAfter(),
+            rate(0, NEW), rate(0, NEW) / reference.rate(0, NEW), lastRate(), lastRate() / reference.lastRate(), quietAfter(),
             turns.stream().mapToDouble(Turn::compilerSeconds).sum(), node.peakResidentMegabytes(),
             turns.stream().mapToDouble(Turn::longestPause).max().orElseThrow());
     }
 
+    /** Of the last minute, or the last third of a short run. */
     private double lastRate() {
-        return rateSince(age() - MINUTE);
+        return rate(age() - Math.min(MINUTE, age() / 3), age());
     }
 
-    private double rateSince(double age) {
-        List<Totals> done = turns.stream().filter(turn -> turn.startAge() + turn.seconds() > age).map(Turn::done).toList();
+    private double rate(double fromAge, double toAge) {
+        List<Totals> done = turns.stream().filter(turn -> turn.startAge() + turn.seconds() > fromAge && turn.startAge() < toAge)
+            .map(Turn::done).toList();
         return done.stream().mapToLong(Totals::items).sum() / done.stream().mapToDouble(Totals::seconds).sum();
     }
 

@@ -1,8 +1,10 @@
 package dev.lockstep.bench;
 
 import dev.lockstep.bench.jobs.JobHandlers;
+import dev.lockstep.bench.shop.Article;
 import dev.lockstep.testing.LockstepArchive;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -63,8 +65,34 @@ class NewNodesBenchmark {
             all.add(jobs);
             return () -> jobs.turn(options.slice());
         });
-        nodes.forEach(NewNode::thaw);
         all.forEach(JobTurns::check);
+    }
+
+    /** One connection leaves a core to the compilers, so the nodes are soon warm. */
+    @Test
+    void application() throws Exception {
+        String order = """
+            {"id": 4711, "address": {"name": "Ada Lovelace", "street": "12 St James's Square", "city": "London"}, "lines": [
+            {"article": "punched cards", "count": 500, "price": 19.90}, {"article": "brass gear", "count": 3, "price": 7.25}]}""";
+        byte[] orders = Collections.nCopies(200, order).toString().getBytes(StandardCharsets.UTF_8);
+        launch(war -> LockstepArchive.fileWith(war, Article.class.getPackageName()));
+        measure("jpa", bench -> {
+            bench.execute(Article.TABLE);
+            return callsOfShop(bench, "GET", new byte[0]);
+        });
+        measure("json", bench -> callsOfShop(bench, "POST", orders));
+    }
+
+    private Callable<Totals> callsOfShop(Bench bench, String method, byte[] body) {
+        return () -> {
+            try (HttpConnection http = bench.http()) {
+                return Load.closedLoop(List.of(() -> {
+                    http.send(method, "/shop", body);
+                    http.receive().expect(200);
+                    return 1;
+                }), options.slice());
+            }
+        };
     }
 
     @AfterEach
@@ -116,5 +144,6 @@ class NewNodesBenchmark {
         }
         Files.writeString(FOLDER.resolve("new-nodes-" + name + ".md"), table);
         System.out.println(table);
+        nodes.forEach(NewNode::thaw);
     }
 }

@@ -67,7 +67,7 @@ record PlainScenario(String name, Side product) implements Scenario {
     }
 
     /** Runs enough jobs to take about {@code length}. */
-    private static Totals turn(Bench bench, Side side, Duration length) throws Exception {
+    static Totals turn(Bench bench, Side side, Duration length) throws Exception {
         int jobs = (int) Math.max(LEAST_JOBS, RATES.getOrDefault(side, 0.0) * length.toMillis() / 1000);
         Totals totals = PlainTurn.take(bench, side, Backlog.calm(jobs)).fromFirstJob();
         RATES.put(side, totals.items() / totals.seconds());

@@ -57,7 +57,7 @@ final class WarmUp {
     }
 
     /** Among dozens of busy threads, a compiler gets little CPU. Only root may change that; for others the warm-up takes longer. */
-    private static void raisePriority(List<Path> threads) throws IOException, InterruptedException {
+    static void raisePriority(List<Path> threads) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("renice", "-n", "-20", "-p"));
         threads.forEach(thread -> command.add(String.valueOf(thread.getFileName())));
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(Redirect.DISCARD).start().waitFor();

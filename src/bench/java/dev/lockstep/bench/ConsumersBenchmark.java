@@ -1,0 +1,69 @@
+package dev.lockstep.bench;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.lockstep.bench.ConsumerJvm.Work;
+import dev.lockstep.run.JvmTuning;
+import dev.lockstep.testing.ServerProcess;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+/** Runs the same consumers by turns in two JVMs that differ in one thing: {@code mvn -Pbench verify -Dit.test=ConsumersBenchmark}. */
+@NullMarked
+class ConsumersBenchmark {
+    private static final String CLASS_PATH = System.getProperty("java.class.path");
+    private static final List<String> TUNING = JvmTuning.ofThisJvm().optionsBeside(List.of());
+
+    /** Both sides use this build's server. */
+    @Test
+    void libraries() throws IOException {
+        List<String> classPath = new ArrayList<>();
+        for (String module : List.of("api", "client", "spring")) {
+            Path classes = Path.of(System.getProperty("bench.baseline", "missing"), "src", module, "target", "classes");
+            assertTrue(Files.isDirectory(classes), "bench.baseline must name a checkout that has been built");
+            classPath.add(classes.toString());
+        }
+        List.of(CLASS_PATH.split(File.pathSeparator, -1)).stream()
+            .filter(entry -> !entry.matches(".*/src/(api|client|spring)/target/.*")).forEach(classPath::add);
+        compare(List.of(Work.SPRING_LISTS, Work.BATCHED_ACKS), "the baseline's libraries", TUNING,
+            String.join(File.pathSeparator, classPath));
+    }
+
+    @Test
+    void peers() throws IOException {
+        compare(List.of(Work.DB_SCHEDULER, Work.ARTEMIS), "the JVM's defaults", List.of(), CLASS_PATH);
+    }
+
+    private static void compare(List<Work> kinds, String reference, List<String> itsOptions, String itsClassPath) throws IOException {
+        BenchOptions options = BenchOptions.of(System::getProperty);
+        try (ServerProcess server = Bench.prepared(options, ServerProcess.named("bench-consumers")).start()) {
+            Bench bench = Bench.of(options, server);
+            for (Work work : kinds) {
+                try (ConsumerJvm own = new ConsumerJvm(bench, work, TUNING, CLASS_PATH);
+                        ConsumerJvm other = new ConsumerJvm(bench, work, itsOptions, itsClassPath)) {
+                    System.out.println(work + ", against " + reference + ": " + byTurns(own, other, options.slices()));
+                }
+            }
+        }
+    }
+
+    private static String byTurns(ConsumerJvm own, ConsumerJvm other, int slices) throws IOException {
+        // one side may still be warming up
+        own.turn();
+        other.turn();
+        Totals owns = Totals.none();
+        Totals others = Totals.none();
+        for (int i = 0; i < slices; i++) {
+            owns = owns.plus(own.turn());
+            others = others.plus(other.turn());
+        }
+        return String.format(Locale.ROOT, "ratio %.2f, %.0f jobs a second", owns.perSecond() / others.perSecond(), owns.perSecond());
+    }
+}
