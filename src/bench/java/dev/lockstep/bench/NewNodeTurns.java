@@ -14,8 +14,8 @@ import org.jspecify.annotations.NullMarked;
 final class NewNodeTurns {
     static final String HEAD = """
         | node | steps a second, first 3 minutes | relative | at the end | relative | compilers quiet after | compilers' CPU s \
-        | most resident MiB | longest pause ms |
-        |---|--:|--:|--:|--:|--:|--:|--:|--:|
+        | most resident MiB | longest pause ms | CPU ms a step at the end: server, database, client |
+        |---|--:|--:|--:|--:|--:|--:|--:|--:|--:|
         """;
     private static final int MINUTE = 60;
     /** After this age the compilers get a higher priority, so that a longer run ends with warm nodes. */
@@ -64,21 +64,34 @@ final class NewNodeTurns {
 
     /** A line of the table. */
     String comparedWith(NewNodeTurns reference) throws IOException {
-        return String.format(Locale.ROOT, "| %s | %.0f | %.2f | %.0f | %.2f | %s | %.0f | %d | %.0f |%n", name,
-            rate(0, NEW), rate(0, NEW) / reference.rate(0, NEW), lastRate(), lastRate() / reference.lastRate(), quietAfter(),
+        return String.format(Locale.ROOT, "| %s | %.0f | %.2f | %.0f | %.2f | %s | %.0f | %d | %.0f | %s |%n", name,
+            firstRate(), firstRate() / reference.firstRate(), lastRate(), lastRate() / reference.lastRate(), quietAfter(),
             turns.stream().mapToDouble(Turn::compilerSeconds).sum(), node.peakResidentMegabytes(),
-            turns.stream().mapToDouble(Turn::longestPause).max().orElseThrow());
+            turns.stream().mapToDouble(Turn::longestPause).max().orElseThrow(), cpuAtTheEnd());
     }
 
-    /** Of the last minute, or the last third of a short run. */
+    private double firstRate() {
+        return between(0, NEW).perSecond();
+    }
+
     private double lastRate() {
-        return rate(age() - Math.min(MINUTE, age() / 3), age());
+        return end().perSecond();
     }
 
-    private double rate(double fromAge, double toAge) {
-        List<Totals> done = turns.stream().filter(turn -> turn.startAge() + turn.seconds() > fromAge && turn.startAge() < toAge)
-            .map(Turn::done).toList();
-        return done.stream().mapToLong(Totals::items).sum() / done.stream().mapToDouble(Totals::seconds).sum();
+    private String cpuAtTheEnd() {
+        Totals end = end();
+        return String.format(Locale.ROOT, "%.2f, %.2f, %.2f", end.perThousand(end.usage().serverCpu()),
+            end.perThousand(end.usage().databaseCpu()), end.perThousand(end.usage().clientCpu()));
+    }
+
+    /** The last minute, or the last third of a short run. */
+    private Totals end() {
+        return between(age() - Math.min(MINUTE, age() / 3), age());
+    }
+
+    private Totals between(double fromAge, double toAge) {
+        return turns.stream().filter(turn -> turn.startAge() + turn.seconds() > fromAge && turn.startAge() < toAge).map(Turn::done)
+            .reduce(Totals.none(), Totals::plus);
     }
 
     private String quietAfter() {

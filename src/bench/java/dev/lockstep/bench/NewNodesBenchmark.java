@@ -52,7 +52,7 @@ class NewNodesBenchmark {
                 workers.add(steps.product(bench, i));
             }
             connections.addAll(workers);
-            return () -> Load.closedLoop(workers, options.slice());
+            return () -> turn(bench, workers);
         });
     }
 
@@ -86,13 +86,18 @@ class NewNodesBenchmark {
     private Callable<Totals> callsOfShop(Bench bench, String method, byte[] body) {
         return () -> {
             try (HttpConnection http = bench.http()) {
-                return Load.closedLoop(List.of(() -> {
+                return turn(bench, List.of(() -> {
                     http.send(method, "/shop", body);
                     http.receive().expect(200);
                     return 1;
-                }), options.slice());
+                }));
             }
         };
+    }
+
+    private Totals turn(Bench bench, List<Worker> workers) throws Exception {
+        Usage before = bench.usage();
+        return Load.closedLoop(workers, options.slice()).using(bench.usage().minus(before));
     }
 
     @AfterEach
