@@ -305,7 +305,7 @@
       <id>bench</id>
       <properties>
         <!-- the launcher's options, for the peers and consumers in this JVM -->
-        <test.jvm>-XX:+UseTransparentHugePages -XX:MaxInlineLevel=5 -XX:InlineSmallCode=1000 -XX:InitiatingHeapOccupancyPercent=65</test.jvm>
+        <test.jvm>-XX:+UseTransparentHugePages -XX:InlineSmallCode=1000 -XX:InitiatingHeapOccupancyPercent=65</test.jvm>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <test.unit.phase>none</test.unit.phase>
         <test.includes>dev/lockstep/bench/Benchmark.java</test.includes>

@@ -14,8 +14,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class JvmTuning {
     static final String HUGE_PAGES = "-XX:+UseTransparentHugePages";
-    static final List<String> OPTIONS =
-        List.of(HUGE_PAGES, "-XX:MaxInlineLevel=5", "-XX:InlineSmallCode=1000", "-XX:InitiatingHeapOccupancyPercent=65");
+    static final List<String> OPTIONS = List.of(HUGE_PAGES, "-XX:InlineSmallCode=1000", "-XX:InitiatingHeapOccupancyPercent=65");
 
     /** A file may hold any option, and another kind of JVM may lack ours. */
     private static final Pattern UNKNOWN_SETUP =
