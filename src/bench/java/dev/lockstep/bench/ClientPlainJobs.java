@@ -81,7 +81,11 @@ class ClientPlainJobs implements PlainJobs {
     @Override
     public AutoCloseable start(IntConsumer job) {
         Subscription subscription = Subscription.to(queue, GROUP).concurrency(Jobs.AT_ONCE).backoff(RETRY, RETRY)
-            .batchAcks(setup.isBatched()).messagesPerAck(setup.isBatched() ? 100 : 1);
+            .batchAcks(setup.isBatched());
+        // only where it has an effect, so that work queues also run with libraries that lack it
+        if (setup.isBatched() && setup.partitions() > 0) {
+            subscription = subscription.messagesPerAck(100);
+        }
         return client.consume(subscription, (message, delivery) -> {
             job.accept(message.as(Job.class).number());
             return null;

@@ -29,7 +29,7 @@ final class ConsumerJvm implements AutoCloseable {
         line.addAll(List.of(ConsumerJvm.class.getName(), work.name(), Integer.toString(bench.httpPort()),
             Integer.toString(bench.postgres().port()), bench.postgres().password(), Long.toString(bench.serverPid()),
             Long.toString(bench.postmasterPid())));
-        process = new ProcessBuilder(line).redirectErrorStream(true).start();
+        process = new ProcessBuilder(line).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     }
 
     Totals turn() throws IOException {
