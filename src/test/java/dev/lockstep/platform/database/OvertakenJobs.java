@@ -3,6 +3,7 @@ package dev.lockstep.platform.database;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.jobs.TestJobs;
 import dev.lockstep.testing.BackgroundJobs;
 import dev.lockstep.testing.Broker;
@@ -27,6 +28,8 @@ interface OvertakenJobs {
 
     @Test
     default void noReaderWalksTheLogFromAnOvertakenJob() {
+        // reading a whole table seems cheapest when one partition has all its rows
+        database().execute("truncate lockstep.message, lockstep.filter_verdict");
         TestJobs jobs = TestJobs.create(broker(), false);
         long partition = overtake(jobs);
         Http http = broker().http();
@@ -37,14 +40,14 @@ interface OvertakenJobs {
             readers.put("pop of " + group,
                 () -> assertEquals(List.of("next"), TestQueue.payloads(jobs.pop(group, "batch=1&autoAck=true"))));
             readers.put("depth of " + group,
-                () -> assertEquals(2, http.get(queue + "/depth?group=" + group).json().get("pending").asInt()));
+                () -> assertEquals(2, ok(http.get(queue + "/depth?group=" + group)).get("pending").asInt()));
             readers.put("waiting jobs of " + group, () -> assertEquals(List.of("low", "last"),
-                http.get(queue + "/unsettled?state=waiting&group=" + group).json().findValuesAsText("transactionId")));
+                ok(http.get(queue + "/unsettled?state=waiting&group=" + group)).findValuesAsText("transactionId")));
         }
         readers.put("peek", () -> assertEquals(List.of("low", "last"),
-            http.post("/api/v1/pull/peek", Map.of("queue", jobs.queue())).json().findValuesAsText("data")));
+            ok(http.post("/api/v1/pull/peek", Map.of("queue", jobs.queue()))).findValuesAsText("data")));
         readers.put("pending messages", () -> assertEquals(List.of("last", "low"),
-            http.get("/api/v1/messages?status=pending&queue=" + jobs.queue()).json().findValuesAsText("transactionId")));
+            ok(http.get("/api/v1/messages?status=pending&queue=" + jobs.queue())).findValuesAsText("transactionId")));
         readers.put("status", () -> assertEquals("waiting", jobs.state("low")));
         readers.put("partition", () -> assertEquals(200, http.get("/api/v1/resources/partitions/" + partition).status()));
         readers.put("maxBacklog", () -> assertEquals(429, broker().push(jobs.configure("maxBacklog", 2).queue(), null, null, 1).status()));
@@ -91,6 +94,11 @@ interface OvertakenJobs {
         database().execute("analyze lockstep.message, lockstep.filter_verdict");
         jobs.push("next", "last");
         return partition;
+    }
+
+    private static JsonNode ok(Http.Response response) {
+        assertEquals(200, response.status(), response::toString);
+        return response.json();
     }
 
     private long rowsRead() {
