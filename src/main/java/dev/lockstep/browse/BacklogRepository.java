@@ -95,8 +95,9 @@ public class BacklogRepository extends PipelineRepository {
         select l.id, q.name as queue, l.name as partition, l.unsettled, l.leased, l.retrying,
                round(extract(epoch from clock_timestamp() - m.created_at))::bigint as lag
         from largest l
-        join lockstep.queue q on q.id = l.queue_id
-        left join lockstep.message m on m.partition_id = l.id and m.message_offset = l.next_read and l.next_read < l.next_offset
+        cross join lateral (select name from lockstep.queue where id = l.queue_id offset 0) q
+        left join lateral (select created_at from lockstep.message
+                           where partition_id = l.id and message_offset = l.next_read and l.next_read < l.next_offset offset 0) m on true
         order by l.unsettled desc, l.id""";
 
     private static final String SPREAD = Cohorts.of(Backlog.OF_TENANT).forAges() + """
@@ -197,7 +198,7 @@ public class BacklogRepository extends PipelineRepository {
         Conditions asked = new Conditions().and("q.name = ?", queue);
         Conditions named = new Conditions().and("p.name = ?", partition).and("p.name ~ ?", NameSearch.pattern(search));
         String backlog = Cohorts.of(partitions(asked)).withoutIncoming().among("true" + named.sql()).forFirstAndLargest(limit);
-        return search(backlog + LARGEST, row -> new PartitionBacklog(row.getString("queue"),
+        return searchQueues(backlog + LARGEST, row -> new PartitionBacklog(row.getString("queue"),
             row.getString("partition"), row.getString("id"), row.getLong("unsettled") - row.getLong("leased"), row.getLong("leased"),
             Columns.longOrNull(row, "lag"), row.getLong("retrying")),
             asked.between(List.of(tenant), named.between(List.of(), limit))).list();

@@ -39,7 +39,8 @@ public class MessageSearchRepository extends PipelineRepository {
                    row_number() over (order by g.created_at desc, g.partition_id desc, g.message_offset desc) as place,
                    row_number() over (partition by g.created_at order by g.partition_id desc, g.message_offset desc) as place_at_instant
             from page g
-            join lockstep.message m on m.partition_id = g.partition_id and m.message_offset = g.message_offset
+            cross join lateral (
+              select * from lockstep.message where partition_id = g.partition_id and message_offset = g.message_offset offset 0) m
             cross join lateral (
               select translate(concat(m.headers, case when not m.encrypted then m.payload end), E' \\t\\n\\r', '') as payload offset 0) t)
         select l.*, (select count(*) from looked e where e.encrypted and e.place <= l.place) as encrypted_before
@@ -73,14 +74,14 @@ public class MessageSearchRepository extends PipelineRepository {
     /** The bytes of the largest message that the filter's partitions ever had. */
     long largestMessage(UUID tenant, Filter filter) {
         Conditions asked = filter.conditions();
-        return search(LARGEST + asked.sql(), row -> row.getLong("bytes"), asked.between(List.of(tenant))).first().orElse(0L);
+        return searchQueues(LARGEST + asked.sql(), row -> row.getLong("bytes"), asked.between(List.of(tenant))).first().orElse(0L);
     }
 
     /** Searches the payloads of a page of messages: those that have the text, and the last one of the page. */
     List<Looked> search(UUID tenant, Filter filter, String text, Page page, long millis) {
         Conditions asked = filter.conditions();
         long toTheEnd = page.offset() + page.limit();
-        Pipeline pipeline = Pipeline.ofSearches();
+        Pipeline pipeline = Pipeline.ofSearches().joiningQueues();
         pipeline.query("select set_config('statement_timeout', ?, true)", row -> true, Long.toString(millis));
         Rows<Looked> looked = pipeline.query(MessageBrowseRepository.pageOfAll(asked) + SEARCHED,
             row -> new Looked(row.getLong("partition_id"), row.getLong("message_offset"), Columns.instant(row, "created_at"),

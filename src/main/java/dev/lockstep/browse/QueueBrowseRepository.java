@@ -136,7 +136,7 @@ public class QueueBrowseRepository extends PipelineRepository {
     private List<QueueSummary> summaries(List<Queue> queues) {
         Map<Long, Queue> byId = queues.stream().collect(Collectors.toMap(Queue::id, Function.identity()));
         SqlArray ids = SqlArray.bigints(queues, Queue::id);
-        return search(SUMMARIES, row -> QueueSummary.of(byId.get(row.getLong("id")), row.getLong("partitions"),
+        return searchQueues(SUMMARIES, row -> QueueSummary.of(byId.get(row.getLong("id")), row.getLong("partitions"),
             row.getLong("non_empty"), counts(row), row.getLong("bytes")), ids, ids).list();
     }
 

@@ -86,7 +86,7 @@ public class SearchRepository extends PipelineRepository {
         ), found as (
             select p.id, p.queue, p.name, m.message_offset
             from part p cross join sought s
-            join lockstep.message m on m.message_offset >= p.log_start and %s
+            cross join lateral (select m.message_offset from lockstep.message m where m.message_offset >= p.log_start and %s offset 0) m
             union
             select p.id, p.queue, p.name, m.message_offset
             from sought s
@@ -103,7 +103,7 @@ public class SearchRepository extends PipelineRepository {
         select e.last_id, f.queue, f.name, f.id, m.transaction_id, m.message_id, f.message_offset, m.created_at
         from (select case when count(*) = ? then min(id) else 0 end as last_id from part) e
         left join found f on true
-        left join lockstep.message m on m.partition_id = f.id and m.message_offset = f.message_offset
+        left join lateral (select * from lockstep.message where partition_id = f.id and message_offset = f.message_offset offset 0) m on true
         order by m.created_at desc
         limit ?""".formatted(TransactionIds.same("m", "p.id", "s.transaction_id"));
 
@@ -115,12 +115,12 @@ public class SearchRepository extends PipelineRepository {
           select k.partition_id, k.transaction_id, k.message_id, k.due_at from lockstep.delayed_message k where k.message_id = s.message_id
           union
           select k.partition_id, k.transaction_id, k.message_id, k.due_at
-          from lockstep.queue o
-          join lockstep.partition v on v.queue_id = o.id and v.has_delayed
-          cross join lateral (select * from lockstep.delayed_message k where %s offset 0) k
-          where o.tenant = s.tenant) d
-        join lockstep.partition p on p.id = d.partition_id
-        join lockstep.queue q on q.id = p.queue_id and q.tenant = s.tenant
+          from (select v.id from lockstep.queue o join lockstep.partition v on v.queue_id = o.id and v.has_delayed
+                where o.tenant = s.tenant offset 0) v
+          cross join lateral (select * from lockstep.delayed_message k where %s offset 0) k) d
+        cross join lateral (select name, queue_id from lockstep.partition where id = d.partition_id offset 0) p
+        cross join lateral (select name, tenant from lockstep.queue where id = p.queue_id offset 0) q
+        where q.tenant = s.tenant
         order by d.due_at, d.message_id
         limit ?""".formatted(TransactionIds.same("k", "v.id", "s.transaction_id"));
 
@@ -151,7 +151,7 @@ public class SearchRepository extends PipelineRepository {
     }
 
     private <T> List<T> list(long millis, String sql, RowReader<T> reader, Object... values) {
-        Pipeline pipeline = Pipeline.ofSearches();
+        Pipeline pipeline = Pipeline.ofSearches().joiningQueues();
         pipeline.query("select set_config('statement_timeout', ?, true)", row -> null, Long.toString(millis));
         Rows<T> rows = pipeline.query(sql, reader, values);
         run(pipeline);

@@ -94,7 +94,7 @@ public class LoadRepository extends PipelineRepository {
     /** The live leases of each group on each queue, those with the most messages first. */
     List<Worker> leases(UUID tenant, QueueFilter filter) {
         Conditions asked = filter.conditions();
-        return search(LEASES.formatted(asked.sql()), row -> new Worker(row.getString("queue"), row.getString("consumer_group"),
+        return searchQueues(LEASES.formatted(asked.sql()), row -> new Worker(row.getString("queue"), row.getString("consumer_group"),
             row.getLong("leases"), row.getLong("partitions"), row.getLong("messages"), row.getLong("held_seconds"),
             millis(row, "next_expiry"), row.getLong("attempts"), row.getLong("consumed"), millis(row, "consumed_at")),
             asked.between(List.of(tenant), MAX_WORKERS)).list();
@@ -103,7 +103,7 @@ public class LoadRepository extends PipelineRepository {
     /** How many partitions of each queue are written, the queues with the most partitions first. */
     List<PartitionUse> partitionUse(UUID tenant, QueueFilter filter, long limit) {
         Conditions asked = filter.conditions();
-        return search(PARTITION_USE.formatted(asked.sql()), row -> new PartitionUse(row.getString("name"), row.getString("namespace"),
+        return searchQueues(PARTITION_USE.formatted(asked.sql()), row -> new PartitionUse(row.getString("name"), row.getString("namespace"),
             row.getString("task"), row.getLong("partitions"), row.getLong("live1h"), row.getLong("live24h"), row.getLong("live7d"),
             row.getLong("created24h"), millis(row, "oldest"), millis(row, "newest"), row.getLong("retained")),
             asked.between(List.of(tenant), limit)).list();
@@ -112,7 +112,7 @@ public class LoadRepository extends PipelineRepository {
     /** How many named groups read each queue. Queues without any are absent. */
     Map<String, Long> groupsByQueue(UUID tenant) {
         Map<String, Long> groups = new HashMap<>();
-        search(GROUPS, row -> groups.put(row.getString("name"), row.getLong("groups")), tenant);
+        searchQueues(GROUPS, row -> groups.put(row.getString("name"), row.getLong("groups")), tenant);
         return groups;
     }
 

@@ -6,7 +6,6 @@ import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Conditions;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
-import dev.lockstep.platform.database.QueueJoins;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.rest.Window;
@@ -175,10 +174,10 @@ public class SampleRepository extends PipelineRepository {
 
     /** Takes a sample of each queue whose counters have changed since the last one. Returns the time until the next full minute. */
     Duration sample(List<QueueTotals> totals) {
-        Pipeline pipeline = Pipeline.ofIndexedSearches();
-        QueueJoins.add(pipeline, planner, () -> pipeline.update(SAMPLE,
+        Pipeline pipeline = Pipeline.ofIndexedSearches().joiningQueues();
+        pipeline.update(SAMPLE,
             SqlArray.bigints(totals, QueueTotals::queueId), SqlArray.bigints(totals, QueueTotals::settled),
-            SqlArray.bigints(totals, QueueTotals::removed), SqlArray.bigints(totals, QueueTotals::worthCounting)));
+            SqlArray.bigints(totals, QueueTotals::removed), SqlArray.bigints(totals, QueueTotals::worthCounting));
         Rows<Long> millis = pipeline.query("select ceil(60000 - extract(milliseconds from clock_timestamp()))::bigint as millis",
             row -> row.getLong("millis"));
         run(pipeline);
@@ -208,14 +207,14 @@ public class SampleRepository extends PipelineRepository {
     /** Buckets in which nothing happened are left out. */
     List<Bucket> series(UUID tenant, QueueFilter filter, Window window) {
         Conditions asked = filter.conditions();
-        return search(SERIES.formatted(asked.sql()), row -> new Bucket(Columns.instant(row, "bucket"), Growth.of(row)),
+        return searchQueues(SERIES.formatted(asked.sql()), row -> new Bucket(Columns.instant(row, "bucket"), Growth.of(row)),
             asked.between(List.of(tenant), bounds(window, window.bucketMinutes(), window.from()))).list();
     }
 
     /** The queues with the largest growth, in this order. */
     List<QueueGrowth> byQueue(UUID tenant, QueueFilter filter, Window window, int limit) {
         Conditions asked = filter.conditions();
-        return search(BY_QUEUE.formatted(asked.sql()), row -> new QueueGrowth(row.getString("name"), row.getString("namespace"),
+        return searchQueues(BY_QUEUE.formatted(asked.sql()), row -> new QueueGrowth(row.getString("name"), row.getString("namespace"),
             row.getString("task"), Growth.of(row)), asked.between(List.of(tenant), bounds(window, window.from(), limit))).list();
     }
 

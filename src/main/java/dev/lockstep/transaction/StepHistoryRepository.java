@@ -137,7 +137,7 @@ public class StepHistoryRepository extends PipelineRepository {
     }
 
     private Rows<Located> partitions(UUID tenant, List<Long> ids, List<PartitionName> names) {
-        return search(PARTITIONS,
+        return searchQueues(PARTITIONS,
             row -> new Located(row.getString("id"), new PartitionName(row.getString("queue"), row.getString("partition"))), tenant,
             SqlArray.bigints(ids), SqlArray.texts(names, PartitionName::queue), SqlArray.texts(names, PartitionName::partition), tenant);
     }

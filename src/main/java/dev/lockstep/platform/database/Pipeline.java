@@ -34,6 +34,7 @@ public final class Pipeline {
     private boolean readsTables;
     private boolean setsIsolationLevel;
     private boolean hasProbe;
+    private boolean joinsQueues;
 
     private record Result<T>(String sql, Object[] values, Rows<T> rows, RowReader<T> reader) {
         void take(PreparedStatement statement) throws SQLException {
@@ -75,6 +76,15 @@ public final class Pipeline {
         Pipeline pipeline = new Pipeline(Planner.Mode.COMMANDS);
         pipeline.update(command);
         return pipeline;
+    }
+
+    /**
+     * Says that the statements join many queues with their partitions and groups. PostgreSQL may then have to do without nested loops, so
+     * they must look up messages in lateral subqueries with {@code offset 0}, or it could read all of them.
+     */
+    public Pipeline joiningQueues() {
+        joinsQueues = true;
+        return this;
     }
 
     /** Promises that another pipeline with kept plans runs before any SQL of an application, or that the transaction rolls back. */
@@ -167,7 +177,7 @@ public final class Pipeline {
     /** Divides the statements, with what the planner needs around them, into queries of JPA: several in one only if none returns rows. */
     List<Pipeline> asQueries(Planner planner) {
         List<Pipeline> queries = new ArrayList<>();
-        for (Result<?> next : isEmpty() ? results : framed(planner.frame(planning, isFollowed).withoutRows()).results) {
+        for (Result<?> next : isEmpty() ? results : framed(planner.frame(planning, isFollowed).withoutRows(), planner).results) {
             if (queries.isEmpty() || next.reader() != null || queries.get(queries.size() - 1).returnsRows()) {
                 queries.add(new Pipeline());
             }
@@ -176,20 +186,25 @@ public final class Pipeline {
         return queries;
     }
 
-    private Pipeline framed(Planner.Frame frame) {
+    private Pipeline framed(Planner.Frame frame, Planner planner) {
+        Planner.Frame joins = joinsQueues ? QueueJoins.frame(planner) : Planner.Frame.NONE;
         Pipeline framed = another();
         if (setsIsolationLevel) {
             framed.command(IsolationLevel.SET);
         }
         frame.before().ifPresent(framed::command);
+        joins.before().ifPresent(framed::command);
         results.forEach(framed::add);
+        joins.after().ifPresent(framed::command);
         frame.after().ifPresent(framed::command);
         return framed;
     }
 
     /** An empty one that is planned in the same way. */
     Pipeline another() {
-        return new Pipeline(planning);
+        Pipeline another = new Pipeline(planning);
+        another.joinsQueues = joinsQueues;
+        return another;
     }
 
     boolean returnsRows() {
@@ -215,7 +230,7 @@ public final class Pipeline {
     }
 
     void runOn(Connection connection, Schema schema, Planner planner) {
-        Pipeline all = framed(planner.frame(readsTables || planner.isBorrowed() ? planning : Planner.Mode.COMMANDS, isFollowed));
+        Pipeline all = framed(planner.frame(readsTables || planner.isBorrowed() ? planning : Planner.Mode.COMMANDS, isFollowed), planner);
         SingleRow form = all.form();
         try (PreparedStatement statement = connection.prepareStatement(schema.sql(form.sql()))) {
             for (int i = 0; i < parameters.size(); i++) {

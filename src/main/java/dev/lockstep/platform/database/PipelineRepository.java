@@ -91,10 +91,10 @@ public abstract class PipelineRepository {
         return rows;
     }
 
-    /** The same for a query that joins many queues with their partitions and groups. */
+    /** The same for a query that joins many queues with their partitions and groups ({@link Pipeline#joiningQueues}). */
     protected <T> Rows<T> searchQueues(String sql, RowReader<T> reader, Object... values) {
-        Pipeline pipeline = Pipeline.ofSearches();
-        Rows<T> rows = QueueJoins.add(pipeline, planner, () -> pipeline.query(sql, reader, values));
+        Pipeline pipeline = Pipeline.ofSearches().joiningQueues();
+        Rows<T> rows = pipeline.query(sql, reader, values);
         run(pipeline);
         return rows;
     }

@@ -1,6 +1,6 @@
 package dev.lockstep.platform.database;
 
-import java.util.function.Supplier;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
  * expects one row however it has grown, and would read all of it for each row of another. With other statistics, the plans are left alone.
  */
 @NullMarked
-public final class QueueJoins {
+final class QueueJoins {
     private static final String AVOID_LOOPS = """
         select set_config('enable_nestloop', 'off', true) from pg_class
         where oid = any (array['lockstep.queue', 'lockstep.partition', 'lockstep.cursor', 'lockstep.consumer_group']::regclass[])
@@ -17,14 +17,9 @@ public final class QueueJoins {
     private QueueJoins() {
     }
 
-    /** Adds such a statement to the pipeline of a transaction that is not shared with an application. */
-    public static <T> Rows<T> add(Pipeline pipeline, Planner planner, Supplier<Rows<T>> addStatement) {
-        if (!planner.makesSettings()) {
-            return addStatement.get();
-        }
-        pipeline.query(AVOID_LOOPS, row -> true);
-        Rows<T> rows = addStatement.get();
-        pipeline.command("set local enable_nestloop to default");
-        return rows;
+    /** The statements around a pipeline of such joins. A shared transaction keeps the application's setting. */
+    static Planner.Frame frame(Planner planner) {
+        return planner.makesSettings() && !planner.isShared()
+            ? new Planner.Frame(Optional.of(AVOID_LOOPS), Optional.of("set local enable_nestloop to default")) : Planner.Frame.NONE;
     }
 }
