@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -69,7 +70,17 @@ class ScriptOnPayaraMicro implements BurstCases, SecondConnectionCases {
     void opensOnlyThePortOfHttpAndALocalOneOfHazelcast() throws IOException {
         Set<String> ports = new TreeSet<>(OpenPorts.of(Stream.of(server.toHandle())));
         assertTrue(ports.remove("tcp loopback " + PORT), ports::toString);
-        assertLinesMatch(Stream.of("tcp loopback 69\\d\\d"), ports.stream());
+        assertTrue(ports.remove("tcp network " + portOfTheApplicationsDatabase()), ports::toString);
+        assertLinesMatch(Stream.of("tcp loopback 69\\d\\d"), ports.stream(), ports::toString);
+    }
+
+    /** One of the web applications uses Payara's default data source, an H2 that notes its port in its lock file. */
+    private static String portOfTheApplicationsDatabase() throws IOException {
+        try (Stream<Path> files = Files.walk(log.getParent())) {
+            Path lock = files.filter(file -> file.endsWith("embedded_default.lock.db"))
+                .max(Comparator.comparingLong(file -> file.toFile().lastModified())).orElseThrow();
+            return Files.readString(lock).replaceFirst("(?s).*server=\\S*:(\\d+).*", "$1");
+        }
     }
 
     @Test
