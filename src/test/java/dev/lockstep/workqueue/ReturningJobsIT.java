@@ -10,6 +10,7 @@ import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.Quiet;
 import dev.lockstep.testing.SqlSession;
+import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import java.time.Duration;
 import java.util.HashMap;
@@ -71,6 +72,17 @@ class ReturningJobsIT {
         bringBack(queue.one(), Way.ACK_RETRY);
 
         assertEquals("abcd", drainSingly());
+    }
+
+    @Test
+    void aJobThatCameBackBeforeFormat9KeepsItsPlace() {
+        queue.pushAll(List.of("b", "w"));
+        JsonNode job = queue.one();
+        bringBack(job, Way.ACK_FAILED);
+        TestDatabase.ofTestServer().execute("update lockstep.open_message set after_delay = null where partition_id = ?",
+            job.get("partitionId").asLong());
+
+        assertEquals("bw", drainSingly());
     }
 
     @Test
