@@ -5,7 +5,7 @@ import org.junit.platform.suite.api.Suite;
 
 /**
  * The tests whose work must be done before a real timeout or the end of a real lease. Maven runs them in one JVM after all other forks
- * have ended. The first class warms the server up, and its deployment serves all others.
+ * have ended. The first class warms the server up, and its deployment serves all others but the last.
  */
 @Suite
 @SelectClasses(names = {
@@ -20,6 +20,7 @@ import org.junit.platform.suite.api.Suite;
     "dev.lockstep.platform.contention.HeldRowsOfJavaCallersIT",
     "dev.lockstep.pop.SlowClaimsIT",
     "dev.lockstep.worker.RegularLeaseAheadIT",
+    "dev.lockstep.platform.database.MillionOrdersBeforeRelease",
 })
 public class DeadlinesSuite {
 }

@@ -25,10 +25,12 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /** With a million finished partitions and a heap of 256 MB, no call or job runs into its deadline. The output has their times. */
+@Tag("release")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MillionOrdersBeforeRelease {
     private static final int FINISHED = 1_000_000;
