@@ -129,7 +129,12 @@ class ConsoleIT implements AfterAnOutage, QueueJobs, QueueStates, TrueToTheData,
         browser.awaitText("h1", "Queues");
         assertEquals("#/queues", browser.hash());
 
-        browser.open("#/queues/" + queue);
+        // nothing waits here, so no row for a stuck group can appear
+        Broker broker = Broker.ofTestServer();
+        String settled = Broker.unique("keyboard");
+        broker.push(settled, ODD, "order", 1);
+        fail(broker, Broker.messages(broker.pop(settled, "consumerGroup=billing&subscriptionMode=all")).get(0), "dlq");
+        browser.open("#/queues/" + settled);
         browser.await("tbody [data-row]");
         browser.awaitText(".attention", "no such customer");
         browser.type("jj");
@@ -190,7 +195,7 @@ class ConsoleIT implements AfterAnOutage, QueueJobs, QueueStates, TrueToTheData,
         browser.picture("work-configure");
         browser.press("Save");
         browser.awaitText(".options", "then × 2");
-        List<JsonNode> popped = Broker.messages(broker.pop(jobs, "consumerGroup=billing&subscriptionMode=all&batch=3"));
+        List<JsonNode> popped = Broker.messages(broker.pop(jobs, "consumerGroup=billing&subscriptionMode=all&batch=3&leaseSeconds=3600"));
         fail(broker, popped.get(0), "failed");
         broker.ack(popped.get(1), "completed");
         String id = popped.get(0).get("partitionId").textValue();

@@ -47,7 +47,8 @@ interface QueueStates {
     }
 
     private static List<JsonNode> pop(String queue, String group, int batch) {
-        return Broker.messages(Broker.ofTestServer().pop(queue, "subscriptionMode=all&batch=" + batch + "&consumerGroup=" + group));
+        return Broker.messages(Broker.ofTestServer().pop(queue,
+            "subscriptionMode=all&leaseSeconds=3600&batch=" + batch + "&consumerGroup=" + group));
     }
 
     private static void fail(JsonNode message, String status, String error) {
@@ -127,7 +128,7 @@ interface QueueStates {
     default void cancelsAWaitingOrRetryingMessage() {
         TestJobs jobs = TestJobs.create(Broker.ofTestServer(), true).configure("dedupWindowSeconds", 0)
             .push("export-1", "export-2", "export-3").push(Map.of("delayMs", 3_600_000), "export-3");
-        JsonNode first = jobs.pop();
+        JsonNode first = jobs.pop("g", "batch=1&leaseSeconds=3600").get(0);
         String page = "#/messages/" + first.get("partitionId").asText();
         browser().wide("light");
         browser().open(page + "/export-1");
