@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 /** Handles payload classes that were written for another JSON library. Lockstep's libraries call this class; applications need not. */
 @NullMarked
 public final class ForeignMappings {
-    private static final Set<String> JSON_B = Set.of("jakarta.json.bind.annotation", "javax.json.bind.annotation");
+    private static final Set<String> JSON_B = Set.of("jakarta.json.bind.annotation", JsonTree.inJavaEe("jakarta.json.bind.annotation"));
     private static final Pattern TREE = Pattern.compile("(?i).*[.$]json(object|array|value|element|node)");
     private static final ClassValue<AtomicBoolean> HAS_WARNED = new ClassValue<>() {
         @Override

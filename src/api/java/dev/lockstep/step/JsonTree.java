@@ -20,7 +20,7 @@ public final class JsonTree {
     /** By the base types of their trees. The {@code toString} of each is JSON. */
     private static final Map<String, Library> LIBRARIES = Map.of(
         "jakarta.json.JsonValue", JsonTree::jsonp,
-        "javax.json.JsonValue", JsonTree::jsonp,
+        inJavaEe("jakarta.json.JsonValue"), JsonTree::jsonp,
         "com.google.gson.JsonElement", JsonTree::gson,
         "org.json.JSONObject", JsonTree::orgJson,
         "org.json.JSONArray", JsonTree::orgJson,
@@ -49,6 +49,11 @@ public final class JsonTree {
     /** Empty if the class belongs to no known tree. */
     public static Optional<JsonTree> of(Class<?> type) {
         return withSupertypes(type).filter(base -> LIBRARIES.containsKey(base.getName())).findFirst().map(base -> new JsonTree(type, base));
+    }
+
+    /** A name as it was before Jakarta EE. WildFly Preview would rewrite a literal to the new name when it deploys the class. */
+    static String inJavaEe(String name) {
+        return name.replace("jakarta", "javax");
     }
 
     static Stream<Class<?>> withSupertypes(Class<?> type) {
