@@ -20,6 +20,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -95,6 +96,7 @@ class ConsumerTimeoutsIT implements Cases {
 
     @ParameterizedTest
     @EnumSource(names = {"IN_A_SOCKET_IN_TWO_OWN_TRANSACTIONS", "IN_SQL_IN_ITS_OWN_TRANSACTION"})
+    @DisabledIfSystemProperty(named = "test.server", matches = "payara", disabledReason = "only handlers run there")
     void theTransactionsOfSpringEndWithoutTheirThread(Stuck stuck) {
         aTimeoutLeavesNothingBehind(stuck);
     }
