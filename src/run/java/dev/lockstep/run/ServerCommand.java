@@ -173,8 +173,6 @@ final class ServerCommand {
         line.addAll(1, options);
         line.add(1, "-Djava.io.tmpdir=" + Files.createDirectories(folder.resolve("tmp")));
         line.add(1, "-D" + StopNotice.FOLDER + "=" + folder);
-        List<String> usersWords = Stream.concat(usersOptions.stream(), arguments.stream()).toList();
-        line.add(1, "-Dlauncher.has-users=" + SecurityRealms.mayHaveUsers(folder, usersWords));
         // otherwise calls during the start would wait instead of getting an error that says to retry
         line.add("--graceful-startup=false");
         line.addAll(arguments);

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.host.RealmLogins;
 import dev.lockstep.host.StockComparison;
 import dev.lockstep.host.Visitor;
 import dev.lockstep.host.WebApplications;
@@ -102,6 +103,7 @@ class DistributionIT {
         assertAll(() -> comparison.assertLimitsBodies(64 << 20), comparison::assertLikeStock, () -> assertKeepsItsOwnRules(visitor, ""),
             () -> assertIsGuarded(visitor, "/own-security"), () -> assertIsGuarded(visitor, "/own-apis"),
             () -> assertWarnsOf(home.resolve("served.log"), "ROOT.war cannot be reached.*LOCKSTEP_CONTEXT_ROOT.*"));
+        RealmLogins.assertFollowTheUsersFile(visitor, home.resolve("standalone/configuration"));
 
         launcher.destroy();
         await().until(() -> http.get("/health").status() == 503);
@@ -193,8 +195,8 @@ class DistributionIT {
     }
 
     private void addApplications() {
-        Stream.of(WebApplications.compared(), WebApplications.demanding(), WebApplications.bundling()).flatMap(List::stream)
-            .forEach(application -> WebApplications.write(application, home.resolve("standalone/deployments")));
+        Stream.of(WebApplications.compared(), WebApplications.demanding(), WebApplications.bundling(), List.of(WebApplications.module()))
+            .flatMap(List::stream).forEach(application -> WebApplications.write(application, home.resolve("standalone/deployments")));
     }
 
     private static void assertIsGuarded(Visitor visitor, String application) throws IOException {

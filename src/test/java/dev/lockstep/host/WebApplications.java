@@ -4,6 +4,7 @@ import dev.lockstep.host.app.Api;
 import dev.lockstep.host.app.Clerk;
 import dev.lockstep.host.app.ClosedDatabase;
 import dev.lockstep.host.app.Failures;
+import dev.lockstep.host.app.HeaderModule;
 import dev.lockstep.host.app.Inbox;
 import dev.lockstep.host.app.KeyMechanism;
 import dev.lockstep.host.app.Office;
@@ -51,6 +52,11 @@ public final class WebApplications {
 
     static WebArchive guarded() {
         return war("guarded").addClasses(Api.class, KeyMechanism.class);
+    }
+
+    /** One with a login that was possible before the archive had Jakarta Security. */
+    public static WebArchive module() {
+        return war("module").addClass(HeaderModule.class);
     }
 
     private static WebArchive tokens() {

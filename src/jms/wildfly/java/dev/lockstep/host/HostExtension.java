@@ -1,6 +1,8 @@
 package dev.lockstep.host;
 
 import io.undertow.util.URLUtils;
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -85,6 +87,13 @@ public class HostExtension implements Extension {
             .map(Resource.ResourceEntry::getName).collect(Collectors.toSet());
     }
 
+    /** A copy of the subsystem's configuration, which is undefined if the server lacks it. */
+    private static ModelNode configuration(OperationContext context, String subsystem) {
+        PathElement name = PathElement.pathElement("subsystem", subsystem);
+        return context.readResourceFromRoot(PathAddress.EMPTY_ADDRESS, false).hasChild(name)
+            ? Resource.Tools.readModel(context.readResourceFromRoot(PathAddress.pathAddress(name))) : new ModelNode();
+    }
+
     private static final class Addition extends AbstractBoottimeAddStepHandler {
         @Override
         protected void performBoottime(OperationContext context, ModelNode operation, ModelNode model) throws OperationFailedException {
@@ -94,6 +103,8 @@ public class HostExtension implements Extension {
                 new MissingFeatures(context.readResourceFromRoot(PathAddress.EMPTY_ADDRESS, false).getChildrenNames("subsystem"));
             Placement placement = new Placement(root, withoutListeners(context));
             boolean dedicated = isDedicated(context);
+            Optional<ArchiveRealm> realm = ArchiveRealm.of(configuration(context, "undertow"), configuration(context, "elytron"),
+                Path.of(System.getProperty(ArchiveRealm.FOLDER, "")));
             context.addStep(new AbstractDeploymentChainStep() {
                 @Override
                 protected void execute(DeploymentProcessorTarget target) {
@@ -104,6 +115,9 @@ public class HostExtension implements Extension {
                         target.addDeploymentProcessor(NAME, Phase.POST_MODULE, Integer.MAX_VALUE - 2, placement);
                     }
                     target.addDeploymentProcessor(NAME, Phase.POST_MODULE, Integer.MAX_VALUE - 1, new SharedListener(root, maxBody));
+                    // No priority is free between the choice of a domain and its use. Of two equal ones, WildFly runs ours first, by name
+                    realm.map(ApplicationLogins::new)
+                        .ifPresent(logins -> target.addDeploymentProcessor(NAME, Phase.INSTALL, Phase.INSTALL_WAR_DEPLOYMENT, logins));
                 }
             }, OperationContext.Stage.RUNTIME);
         }

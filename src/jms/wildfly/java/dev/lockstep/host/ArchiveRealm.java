@@ -1,0 +1,63 @@
+package dev.lockstep.host;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import org.jboss.dmr.ModelNode;
+import org.jspecify.annotations.NullMarked;
+
+/** The application users of the archive's own security realm, which are listed in a file. */
+@NullMarked
+final class ArchiveRealm {
+    /** Undertow's default security domain, which admits only the realm's users. */
+    static final String CHECKED_DOMAIN = "other";
+    /** Its copy in archive.cli, which admits any caller whom an application has logged in. */
+    static final String UNCHECKED_DOMAIN = "lockstep-jakarta-security";
+    static final String USERS_FILE = "application-users.properties";
+    static final String FOLDER = "jboss.server.config.dir";
+
+    private static final String ELYTRON_DOMAIN = "ApplicationDomain";
+    private static final String REALM = "ApplicationRealm";
+
+    private final Path file;
+
+    ArchiveRealm(Path file) {
+        this.file = file;
+    }
+
+    /** Finds none on another server, or if the operator has changed how applications check their callers. */
+    static Optional<ArchiveRealm> of(ModelNode undertow, ModelNode elytron, Path folder) {
+        ModelNode domains = undertow.get("application-security-domain");
+        ModelNode checked = domains.get(CHECKED_DOMAIN);
+        ModelNode realms = elytron.get("security-domain", ELYTRON_DOMAIN, "realms");
+        ModelNode users = elytron.get("properties-realm", REALM, "users-properties");
+        boolean isUnchanged = domains.hasDefined(UNCHECKED_DOMAIN)
+            && checked.get("security-domain").asString().equals(ELYTRON_DOMAIN)
+            && checked.keys().stream().filter(checked::hasDefined).count() == 1
+            && realms.asListOrEmpty().stream().map(realm -> realm.get("realm").asString()).toList().equals(List.of(REALM, "local"))
+            && users.get("path").asString().equals(USERS_FILE) && users.get("relative-to").asString().equals(FOLDER);
+        return isUnchanged ? Optional.of(new ArchiveRealm(folder.resolve(USERS_FILE))) : Optional.empty();
+    }
+
+    /** A file that cannot be read may have users. */
+    boolean isEmpty() {
+        try {
+            return users().isEmpty();
+        } catch (IOException | IllegalArgumentException unreadable) {
+            return false;
+        }
+    }
+
+    /** The names that the file has now. */
+    Set<String> users() throws IOException {
+        Properties users = new Properties();
+        users.load(new StringReader(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
+        return users.stringPropertyNames();
+    }
+}
