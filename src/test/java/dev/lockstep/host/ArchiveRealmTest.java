@@ -23,7 +23,8 @@ class ArchiveRealmTest {
              "ApplicationDomain": {"realms": [{"realm": "ApplicationRealm"}, {"realm": "local"}]},
              "ManagementDomain": {"realms": [{"realm": "ManagementRealm"}]}},
            "properties-realm": {"ApplicationRealm": {
-             "users-properties": {"path": "application-users.properties", "relative-to": "jboss.server.config.dir"}}}}}""";
+             "users-properties": {"path": "application-users.properties", "relative-to": "jboss.server.config.dir"},
+             "groups-properties": {"path": "application-roles.properties", "relative-to": "jboss.server.config.dir"}}}}}""";
 
     @TempDir
     private Path folder;
@@ -32,6 +33,7 @@ class ArchiveRealmTest {
     @CsvSource(delimiter = '|', textBlock = """
         ManagementRealm                        | operators                      | true
         application-users                      | staff-users                    | false
+        application-roles                      | staff-roles                    | false
         jboss.server.config.dir                | secrets                        | false
         properties-realm                       | jdbc-realm                     | false
         "local"                                | "staff"                        | false
@@ -50,13 +52,14 @@ class ArchiveRealmTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-        '#$REALM_NAME=ApplicationRealm$',
-        '#disabled=2a09',
-        zoë=2a09, zoë
-        cn\\=ada=2a09, cn=ada
+        '#$REALM_NAME=ApplicationRealm$', '',
+        '#disabled=2a09', '#disabled=clerk',
+        zoë=2a09, '', zoë
+        cn\\=ada=2a09, '', cn=ada
+        '', bob=clerk, bob
         """)
-    void readsTheUsersThatAnOperatorHasAdded(String line, String user) throws IOException {
-        ArchiveRealm realm = new ArchiveRealm(Files.writeString(folder.resolve("users"), "\n" + line + "\r\n"));
+    void readsTheUsersThatAnOperatorHasAdded(String password, String roles, String user) throws IOException {
+        ArchiveRealm realm = with(password, roles);
 
         assertEquals(user == null ? Set.of() : Set.of(user), realm.users());
         assertEquals(user == null, realm.isEmpty());
@@ -65,6 +68,12 @@ class ArchiveRealmTest {
     @Test
     void isNotEmptyIfItCannotTell() throws IOException {
         assertFalse(new ArchiveRealm(folder.resolve("missing")).isEmpty());
-        assertFalse(new ArchiveRealm(Files.writeString(folder.resolve("users"), "office\\ursula=2a09")).isEmpty());
+        assertFalse(with("office\\ursula=2a09", "").isEmpty());
+    }
+
+    private ArchiveRealm with(String password, String roles) throws IOException {
+        Files.writeString(folder.resolve("application-users.properties"), "\n" + password + "\r\n");
+        Files.writeString(folder.resolve("application-roles.properties"), "\n" + roles + "\r\n");
+        return new ArchiveRealm(folder);
     }
 }

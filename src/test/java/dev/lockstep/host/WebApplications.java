@@ -54,9 +54,9 @@ public final class WebApplications {
         return war("guarded").addClasses(Api.class, KeyMechanism.class);
     }
 
-    /** One with a login that was possible before the archive had Jakarta Security. */
+    /** One with a login that was possible before the archive had Jakarta Security. It contains that API, but does not use it. */
     public static WebArchive module() {
-        return war("module").addClass(HeaderModule.class);
+        return war("module").addClass(HeaderModule.class).addAsLibraries(ofServer("jakarta\\.security\\.enterprise-api"));
     }
 
     private static WebArchive tokens() {

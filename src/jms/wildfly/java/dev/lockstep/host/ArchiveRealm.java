@@ -12,23 +12,24 @@ import java.util.Set;
 import org.jboss.dmr.ModelNode;
 import org.jspecify.annotations.NullMarked;
 
-/** The application users of the archive's own security realm, which are listed in a file. */
+/** The application users of the archive's own security realm, which are listed in two files. */
 @NullMarked
 final class ArchiveRealm {
     /** Undertow's default security domain, which admits only the realm's users. */
     static final String CHECKED_DOMAIN = "other";
     /** Its copy in archive.cli, which admits any caller whom an application has logged in. */
     static final String UNCHECKED_DOMAIN = "lockstep-jakarta-security";
-    static final String USERS_FILE = "application-users.properties";
     static final String FOLDER = "jboss.server.config.dir";
 
+    private static final String USERS_FILE = "application-users.properties";
+    private static final String ROLES_FILE = "application-roles.properties";
     private static final String ELYTRON_DOMAIN = "ApplicationDomain";
     private static final String REALM = "ApplicationRealm";
 
-    private final Path file;
+    private final Path folder;
 
-    ArchiveRealm(Path file) {
-        this.file = file;
+    ArchiveRealm(Path folder) {
+        this.folder = folder;
     }
 
     /** Finds none on another server, or if the operator has changed how applications check their callers. */
@@ -36,13 +37,17 @@ final class ArchiveRealm {
         ModelNode domains = undertow.get("application-security-domain");
         ModelNode checked = domains.get(CHECKED_DOMAIN);
         ModelNode realms = elytron.get("security-domain", ELYTRON_DOMAIN, "realms");
-        ModelNode users = elytron.get("properties-realm", REALM, "users-properties");
+        ModelNode files = elytron.get("properties-realm", REALM);
         boolean isUnchanged = domains.hasDefined(UNCHECKED_DOMAIN)
             && checked.get("security-domain").asString().equals(ELYTRON_DOMAIN)
             && checked.keys().stream().filter(checked::hasDefined).count() == 1
             && realms.asListOrEmpty().stream().map(realm -> realm.get("realm").asString()).toList().equals(List.of(REALM, "local"))
-            && users.get("path").asString().equals(USERS_FILE) && users.get("relative-to").asString().equals(FOLDER);
-        return isUnchanged ? Optional.of(new ArchiveRealm(folder.resolve(USERS_FILE))) : Optional.empty();
+            && names(files.get("users-properties"), USERS_FILE) && names(files.get("groups-properties"), ROLES_FILE);
+        return isUnchanged ? Optional.of(new ArchiveRealm(folder)) : Optional.empty();
+    }
+
+    private static boolean names(ModelNode setting, String file) {
+        return setting.get("path").asString().equals(file) && setting.get("relative-to").asString().equals(FOLDER);
     }
 
     /** A file that cannot be read may have users. */
@@ -54,10 +59,12 @@ final class ArchiveRealm {
         }
     }
 
-    /** The names that the file has now. */
+    /** The names that the files have now. A user needs no password, so roles alone make one. */
     Set<String> users() throws IOException {
         Properties users = new Properties();
-        users.load(new StringReader(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
+        for (String file : List.of(USERS_FILE, ROLES_FILE)) {
+            users.load(new StringReader(new String(Files.readAllBytes(folder.resolve(file)), StandardCharsets.UTF_8)));
+        }
         return users.stringPropertyNames();
     }
 }
