@@ -12,7 +12,8 @@ import java.util.concurrent.TimeUnit;
 
 /** The Maven that runs the tests, with its repository and its settings. */
 public final class Maven {
-    private static final long LIMIT_MINUTES = 10;
+    /** Building the server of an earlier release can take more than ten minutes while the other forks are busy. */
+    private static final long LIMIT_MINUTES = 20;
 
     private Maven() {
     }
@@ -49,7 +50,7 @@ public final class Maven {
         try {
             boolean hasEnded = maven.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES);
             String output = Files.readString(log);
-            assertTrue(hasEnded, output);
+            assertTrue(hasEnded, "Maven has not ended within " + LIMIT_MINUTES + " minutes:\n" + output);
             assertEquals(0, maven.exitValue(), output);
             return output;
         } finally {
