@@ -3315,7 +3315,7 @@ components:
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Health'}
-          example: {status: healthy, engine: lockstep, version: 1.7.0, commit: 4bdeb47, dataFormat: 10}
+          example: {status: healthy, engine: lockstep, version: 1.8.0, commit: 4bdeb47, dataFormat: 10}
     Unhealthy:
       description: Its database does not answer
       content: {application/json: {schema: {$ref: '#/components/schemas/Health'}}}
