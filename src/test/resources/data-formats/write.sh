@@ -64,6 +64,9 @@ fi
 if [ "$FORMAT" -ge 10 ] || [ "$VERSION" = 1.6.0 ]; then
   source "$(dirname "$0")/write-1.6.0.sh"
 fi
+if [ "$FORMAT" -ge 10 ]; then
+  source "$(dirname "$0")/write-format-10.sh"
+fi
 post system/kv-timers '{"timersFire":false}'
 if [ "$FORMAT" -ge 5 ]; then
   purge_a_bundle >&2

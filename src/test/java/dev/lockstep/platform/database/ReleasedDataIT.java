@@ -140,12 +140,24 @@ class ReleasedDataIT {
     }
 
     @Test
+    @Tag("release")
     void opensRelease16() throws JMSException {
         ReleasedData.loadRelease("1.6.0", database);
         server.with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY).start();
 
         clientsOfEachFormatGoOn(9);
         new Release16Clients(broker, database).goOn();
+        assertEquals(200, createWorkQueue());
+    }
+
+    @Test
+    void opensFormat10() throws JMSException {
+        ReleasedData.load(10, database);
+        server.with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY).start();
+
+        clientsOfEachFormatGoOn(10);
+        new Release16Clients(broker, database).goOn();
+        new Format10Clients(broker).goOn();
         assertEquals(200, createWorkQueue());
     }
 

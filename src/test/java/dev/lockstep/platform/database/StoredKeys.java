@@ -26,7 +26,7 @@ final class StoredKeys {
                 message_id, transaction_id, encrypted, payload, message_created_at)
             select ?::uuid, 'copies', 'p', 0, i, 'g', message_id, 't', true, case i when 1 then '{"iv":"of format 2"}'
                 when 2 then replace(payload, ?, '0000aaaa') else payload end, now()
-            from lockstep.message, generate_series(1, 6000) i where encrypted""", ReleasedData.TENANT, ID);
+            from (select * from lockstep.message where encrypted limit 1) m, generate_series(1, 6000) i""", ReleasedData.TENANT, ID);
         database.execute("""
             insert into lockstep.message (partition_id, message_offset, message_id, transaction_id, encrypted, payload, created_at)
             select -id % 2, id, message_id, 't', true, payload, now() from lockstep.message_archive where message_offset > 2""");
