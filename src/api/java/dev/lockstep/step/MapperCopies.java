@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.WeakHashMap;
 import org.jspecify.annotations.NullMarked;
 
@@ -51,12 +52,28 @@ final class MapperCopies {
     /** Shares the original's configuration, because Jackson changes subtypes, inclusions and formats there in place. */
     private static ObjectMapper copyOf(ObjectMapper original) {
         try {
-            return original.copy().registerModule(new ForeignModule())
+            ObjectMapper copy = original.copy();
+            if (!isWhole(copy, original)) {
+                return uncopied(original, "it returns no new mapper with the same modules");
+            }
+            return copy.registerModule(new ForeignModule())
                 .setConfig(original.getSerializationConfig()).setConfig(original.getDeserializationConfig());
         } catch (RuntimeException e) {
-            Typos.warn("The mapper " + original.getClass().getName() + " cannot be copied, so it writes the JSON trees of other libraries"
-                + " as beans. Override copy(): " + e);
-            return original;
+            return uncopied(original, e.toString());
         }
+    }
+
+    /** Jackson's own copy shares the factories. They also show the modules whose ids a mapper does not keep. */
+    private static boolean isWhole(ObjectMapper copy, ObjectMapper original) {
+        Set<Object> modules = original.getRegisteredModuleIds();
+        boolean sharesFactories = copy.getSerializerFactory().equals(original.getSerializerFactory())
+            && copy.getDeserializationContext().getFactory().equals(original.getDeserializationContext().getFactory());
+        return !copy.equals(original) && copy.getRegisteredModuleIds().containsAll(modules) && (sharesFactories || !modules.isEmpty());
+    }
+
+    private static ObjectMapper uncopied(ObjectMapper original, String reason) {
+        Typos.warn("The mapper " + original.getClass().getName() + " cannot be copied, so it writes the JSON trees of other libraries"
+            + " as beans. Override copy(): " + reason);
+        return original;
     }
 }

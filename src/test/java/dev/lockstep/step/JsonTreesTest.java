@@ -14,6 +14,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.SerializerProvider;
@@ -145,6 +146,38 @@ class JsonTreesTest {
         own.setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
         assertEquals("{\"unit_price\":1}", Json.of(new Line(1), own).text());
         assertEquals(Set.of(), own.getRegisteredModuleIds());
+    }
+
+    @SuppressWarnings("serial")
+    static class Renewing extends ObjectMapper {
+        Renewing() {
+            registerModule(new SimpleModule("always").addSerializer(Boolean.class, ToStringSerializer.instance));
+        }
+
+        @Override
+        public ObjectMapper copy() {
+            return new Renewing();
+        }
+    }
+
+    @Test
+    @SuppressWarnings({"serial", "deprecation"})
+    void keepsTheModulesThatTheCopyOfAMapperLacks() {
+        ObjectMapper withoutIds = new ObjectMapper() {
+            @Override
+            public ObjectMapper copy() {
+                return new ObjectMapper();
+            }
+        }.disable(MapperFeature.IGNORE_DUPLICATE_MODULE_REGISTRATIONS);
+        for (ObjectMapper mapper : List.of(new Renewing(), withoutIds)) {
+            mapper.registerModule(new SimpleModule().addSerializer(int.class, ToStringSerializer.instance));
+            assertEquals("{\"unitPrice\":\"7\"}", Json.of(new Line(7), mapper).text());
+        }
+    }
+
+    @Test
+    void usesANewInstanceThatHasTheSameModules() {
+        assertEquals("[[1],\"true\"]", Json.of(List.of(new JSONArray("[1]"), true), new Renewing()).text());
     }
 
     record Paid(String note, BigDecimal sum) implements Event {
