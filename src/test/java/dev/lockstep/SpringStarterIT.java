@@ -21,6 +21,7 @@ import org.junit.platform.suite.api.Suite;
     "dev.lockstep.spring.SpringHibernateIT",
     "dev.lockstep.spring.SpringHintIT",
     "dev.lockstep.spring.SpringInterruptIT",
+    "dev.lockstep.spring.SpringJoinedIT",
     "dev.lockstep.spring.SpringKotlinIT",
     "dev.lockstep.spring.SpringLifecycleIT",
     "dev.lockstep.spring.SpringManyIT",

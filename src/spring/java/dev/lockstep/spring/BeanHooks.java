@@ -2,15 +2,12 @@ package dev.lockstep.spring;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.BeanCurrentlyInCreationException;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -30,7 +27,6 @@ final class BeanHooks implements BeanPostProcessor {
     private final ApplicationBeans beans;
     private final Set<String> initializers;
     private final AtomicBoolean hasDeclared = new AtomicBoolean();
-    private final AtomicReference<@Nullable ConfigurableTransactionManager> firstManager = new AtomicReference<>();
 
     BeanHooks(ConfigurableListableBeanFactory factory, Environment environment) {
         this.factory = factory;
@@ -79,11 +75,7 @@ final class BeanHooks implements BeanPostProcessor {
                 addListener(manager, CommitCheck.AFTER_LISTENERS);
             }
             addListener(manager, CallTransactions.LISTENER);
-            addListener(manager, FinishedTransactions.LISTENER);
-            if (!firstManager.compareAndSet(null, manager)) {
-                addListener(Objects.requireNonNull(firstManager.get()), LatePushes.MARKS_INNER);
-                addListener(manager, LatePushes.MARKS_INNER);
-            }
+            addListener(manager, ThreadTransactions.LISTENER);
         }
         if (beans.hasMissed(name, bean)) {
             LOG.error("The listeners and queues of the bean " + name + " are ignored, because its class was not known at the start. Make"

@@ -1,15 +1,12 @@
 package dev.lockstep.spring;
 
 import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.Statement;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.postgresql.core.BaseConnection;
-import org.postgresql.core.TransactionState;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceUtils;
@@ -18,7 +15,6 @@ import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.util.ClassUtils;
 
 /**
  * PostgreSQL's driver reports the commit of an aborted transaction as a success. This makes such a commit fail, in each transaction that
@@ -30,17 +26,11 @@ final class CommitCheck implements TransactionSynchronization {
     static final TransactionExecutionListener AFTER_LISTENERS = new TransactionExecutionListener() {
         @Override
         public void beforeCommit(TransactionExecution transaction) {
-            // Spring also calls this before it releases the savepoint of a NESTED method
-            if (transaction.isNewTransaction() && TransactionSynchronizationManager.isSynchronizationActive()) {
-                TransactionSynchronizationManager.getSynchronizations().stream().filter(CommitCheck.class::isInstance)
-                    .forEach(check -> ((CommitCheck) check).requireCommittable());
-            }
+            endingWith(transaction).forEach(CommitCheck::requireCommittable);
         }
     };
 
     private static final Log LOG = LogFactory.getLog(CommitCheck.class);
-    private static final boolean HAS_DRIVER = ClassUtils.isPresent("org.postgresql.core.BaseConnection",
-        CommitCheck.class.getClassLoader());
     private static final String ABORTED = "nothing was committed: a push or another statement has failed and aborted the transaction, and"
         + " its exception was caught. Rethrow it, or roll back to a savepoint";
 
@@ -63,6 +53,15 @@ final class CommitCheck implements TransactionSynchronization {
         CommitCheck check = new CommitCheck(database);
         TransactionSynchronizationManager.registerSynchronization(check);
         return check;
+    }
+
+    /** For an execution listener's {@code beforeCommit}, which Spring also calls before it releases the savepoint of a NESTED method. */
+    static Stream<CommitCheck> endingWith(TransactionExecution transaction) {
+        if (!transaction.isNewTransaction() || !TransactionSynchronizationManager.isSynchronizationActive()) {
+            return Stream.empty();
+        }
+        return TransactionSynchronizationManager.getSynchronizations().stream()
+            .filter(CommitCheck.class::isInstance).map(CommitCheck.class::cast);
     }
 
     /**
@@ -120,10 +119,10 @@ final class CommitCheck implements TransactionSynchronization {
     }
 
     /** Spring ignores exceptions in this phase, but fails a commit that is marked as rollback-only. A rollback gets here too. */
-    private void checkAfterCallbacks() {
+    void checkAfterCallbacks() {
         JpaSession jpa = JpaSession.on(database);
         if (readIsAborted()) {
-            if (isCommitting) {
+            if (isCommitting && !isRollbackOnly()) {
                 LOG.warn("A statement in a callback has failed and aborted the transaction, which is now marked as rollback-only");
             }
             setRollbackOnly();
@@ -172,21 +171,11 @@ final class CommitCheck implements TransactionSynchronization {
             : TransactionSynchronizationManager.getResource(database) instanceof ConnectionHolder holder && holder.isRollbackOnly();
     }
 
-    /** Finds out whether the transaction is aborted, and remembers it. PostgreSQL's driver knows that without a round trip. */
+    /** Finds out whether the transaction is aborted, and remembers it. */
     boolean readIsAborted() {
         Connection connection = DataSourceUtils.getConnection(database);
         try {
-            if (HAS_DRIVER && connection.isWrapperFor(BaseConnection.class)) {
-                isAborted = connection.unwrap(BaseConnection.class).getTransactionState() == TransactionState.FAILED;
-            } else {
-                try (Statement statement = connection.createStatement()) {
-                    statement.execute("select 1");
-                    isAborted = false;
-                }
-            }
-        } catch (SQLException e) {
-            // the commit reports any other failure itself
-            isAborted = "25P02".equals(e.getSQLState());
+            isAborted = ConnectionState.isAborted(connection);
         } finally {
             DataSourceUtils.releaseConnection(connection, database);
         }

@@ -24,7 +24,8 @@ import org.springframework.transaction.IllegalTransactionStateException;
  * Pushes messages in the current JDBC or JPA transaction. The messages are sent only if the transaction commits. The template writes to the
  * database, and works while no server runs.
  *
- * <p>In a {@code @TransactionalEventListener} that runs after its transaction, each call commits by itself.
+ * <p>In a {@code @TransactionalEventListener} that runs after its transaction, each call commits by itself. In a
+ * {@code @Transactional} method that such a listener calls, the pushes commit when the method ends.
  *
  * <p>Listeners use the template's data source too. If the application has several data sources, define this bean with the one for
  * Lockstep's database.
@@ -142,7 +143,7 @@ public class LockstepTemplate {
     }
 
     private void requireTransaction(String queue) {
-        if (recorded != null ? recorded.lacksTransaction() : !sql().isInTransaction() && !sql().isAfterTransaction()) {
+        if (recorded != null ? recorded.lacksTransaction() : sql().context() instanceof PushContext.None) {
             throw new IllegalTransactionStateException("a push or a timer for " + queue + " needs an open transaction on Lockstep's data"
                 + " source. Call it in a @Transactional method, through its bean, and with REQUIRES_NEW in a transactional event"
                 + " listener; or use LockstepClient.apply, which goes over HTTP");

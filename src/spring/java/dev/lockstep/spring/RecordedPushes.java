@@ -38,14 +38,21 @@ public final class RecordedPushes {
 
     private final class Recorded implements TransactionSynchronization {
         private final Object operation;
+        private boolean hasSucceeded;
 
         Recorded(Object operation) {
             this.operation = operation;
         }
 
+        /** A method that has joined a finished transaction gets this call, and then an unknown status. */
+        @Override
+        public void afterCommit() {
+            hasSucceeded = true;
+        }
+
         @Override
         public void afterCompletion(int status) {
-            if (status != STATUS_COMMITTED) {
+            if (status != STATUS_COMMITTED && !hasSucceeded) {
                 synchronized (RecordedPushes.this) {
                     pushes.removeLastOccurrence(this);
                 }
@@ -113,8 +120,9 @@ public final class RecordedPushes {
 
     /** A push that would fail in production fails here too. But a slice without a transaction manager cannot have a transaction. */
     boolean lacksTransaction() {
-        return hasTransactions && !FinishedTransactions.hasAny() && !(TransactionSynchronizationManager.isActualTransactionActive()
-            && TransactionSynchronizationManager.isSynchronizationActive());
+        return hasTransactions && FinishedConnection.all().allMatch(finished -> finished.transaction().isReadOnly())
+            && !(TransactionSynchronizationManager.isActualTransactionActive()
+                && TransactionSynchronizationManager.isSynchronizationActive());
     }
 
     synchronized void add(Push message) {

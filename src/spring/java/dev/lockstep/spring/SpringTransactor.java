@@ -164,7 +164,7 @@ final class SpringTransactor implements Transactor {
     }
 
     private void run(Work work, ListTransaction list, Outcome outcome) throws Exception {
-        if (!sql.isInTransaction()) {
+        if (!sql.context().hasManager()) {
             throw new IllegalTransactionStateException("the transaction manager of " + definition.getName() + " does not manage the data"
                 + " source of the LockstepTemplate. Name one that does, with @Transactional(transactionManager = …)");
         }

@@ -7,9 +7,9 @@ import dev.lockstep.step.Push;
 import dev.lockstep.step.Timer;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -18,11 +18,12 @@ import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionProxy;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Writes pushes and timers in the current transaction of a data source. */
 @NullMarked
 final class SqlPushes {
+    private static final String SAVEPOINT = "lockstep_push";
+
     private final RemoteLockstep client;
     private final DataSource database;
     private final JdbcTemplate jdbc;
@@ -45,7 +46,7 @@ final class SqlPushes {
     }
 
     void push(Push message, @Nullable String traceparent) {
-        write(message.queue(), connection -> {
+        write(PushContext.of(database), message.queue(), true, connection -> {
             if (traceparent == null) {
                 client.push(connection, message);
             } else {
@@ -53,53 +54,67 @@ final class SqlPushes {
             }
             return true;
         });
-        hintAfterCommit();
     }
 
     void pushAll(String queue, List<Push> messages, @Nullable String traceparent) {
+        PushContext context = PushContext.of(database);
         try {
-            write(queue, connection -> {
+            write(context, queue, true, connection -> {
                 client.pushAll(connection, messages, traceparent);
                 return true;
             });
         } catch (RuntimeException | Error e) {
             // a part of the list may be written, and neither a timeout between two statements nor an error under autosave aborts
-            if (!isAfterTransaction() && !CommitCheck.of(database).readIsAborted()) {
+            if (context.hasManager() && !CommitCheck.of(database).readIsAborted()) {
                 CommitCheck.of(database).setRollbackOnly();
             }
             throw e;
         }
-        hintAfterCommit();
-    }
-
-    private void hintAfterCommit() {
-        if (hint != null && isAfterTransaction()) {
-            hint.hints().afterCommit();
-        } else if (hint != null) {
-            hint.watch();
-        }
     }
 
     boolean timer(Timer timer, @Nullable String traceparent) {
-        return write(timer.queue(),
+        return write(PushContext.of(database), timer.queue(), false,
             connection -> traceparent == null ? client.timer(connection, timer) : client.timer(connection, timer, traceparent));
     }
 
-    private boolean write(String queue, ConnectionCallback<Boolean> call) {
-        if (isAfterTransaction()) {
-            // the proxy would apply the timeout of the finished transaction
-            return Boolean.TRUE.equals(jdbc.execute((Connection proxy) ->
-                commitAlone(queue, call, ((ConnectionProxy) proxy).getTargetConnection())));
+    private boolean write(PushContext context, String queue, boolean isMessage, ConnectionCallback<Boolean> call) {
+        Optional<HintAfterCommit> hinting = Optional.ofNullable(isMessage ? hint : null);
+        Runnable sendHint = () -> hinting.ifPresent(one -> one.hints().afterCommit());
+        if (context instanceof PushContext.Alone alone) {
+            boolean result = withoutTimeout(connection -> commitAlone(queue, call, connection));
+            alone.transaction().notePush(database);
+            sendHint.run();
+            return result;
         }
+        if (context instanceof PushContext.Joined joined) {
+            joined.method().beginPush();
+            hinting.ifPresent(one -> joined.method().whenCommitted(sendHint));
+            return withoutTimeout(connection -> writeInMethod(queue, call, connection));
+        }
+        boolean result = writeForManager(queue, call);
+        if (context instanceof PushContext.Managed managed) {
+            managed.transaction().notePush(database);
+        } else {
+            LatePushes.watch(database);
+        }
+        hinting.ifPresent(HintAfterCommit::watch);
+        return result;
+    }
+
+    private boolean writeForManager(String queue, ConnectionCallback<Boolean> call) {
         CommitCheck check = CommitCheck.of(database);
         try {
-            Boolean result = jdbc.execute((Connection connection) -> explained(queue, call, connection));
-            LatePushes.watch(jdbc, database);
-            return Boolean.TRUE.equals(result);
+            return Boolean.TRUE.equals(jdbc.execute((Connection connection) -> explained(queue, call, connection)));
         } catch (RuntimeException e) {
             check.readIsAborted();
             throw e;
         }
+    }
+
+    /** The proxy would apply the timeout of the finished transaction. */
+    private boolean withoutTimeout(ConnectionCallback<Boolean> call) {
+        return Boolean.TRUE.equals(
+            jdbc.execute((Connection proxy) -> call.doInConnection(((ConnectionProxy) proxy).getTargetConnection())));
     }
 
     /** Uses the connection of the finished transaction, because a burst that asked for second ones would exhaust the pool. */
@@ -107,20 +122,33 @@ final class SqlPushes {
         boolean autoCommit = connection.getAutoCommit();
         Ending restore = () -> connection.setAutoCommit(autoCommit);
         connection.setAutoCommit(false);
-        try (restore; Statement statement = connection.createStatement()) {
-            // a failed push must not undo the listener's own SQL. Some pools miss an open transaction after JDBC's savepoints
-            Ending undo = connection::rollback;
-            try {
-                statement.execute("savepoint lockstep_push");
-                undo = () -> statement.execute("rollback to savepoint lockstep_push");
-                Boolean result = explained(queue, call, connection);
-                undo = connection::rollback;
-                connection.commit();
-                return Boolean.TRUE.equals(result);
-            } catch (SQLException | RuntimeException | Error failure) {
-                undo.closeAfter(failure);
-                throw failure;
-            }
+        try (restore) {
+            return inSavepoint(queue, call, connection, connection::commit, connection::rollback);
+        }
+    }
+
+    private static boolean writeInMethod(String queue, ConnectionCallback<Boolean> call, Connection connection) throws SQLException {
+        return inSavepoint(queue, call, connection, () -> Savepoints.release(connection, SAVEPOINT), () -> { });
+    }
+
+    /**
+     * A failed push must not undo the application's own SQL.
+     *
+     * @param cleanUp runs after a failure that the savepoint cannot undo
+     */
+    private static boolean inSavepoint(String queue, ConnectionCallback<Boolean> call, Connection connection, Ending finish, Ending cleanUp)
+            throws SQLException {
+        Ending undo = cleanUp;
+        try {
+            Savepoints.set(connection, SAVEPOINT);
+            undo = () -> Savepoints.rollBackTo(connection, SAVEPOINT);
+            Boolean result = explained(queue, call, connection);
+            undo = cleanUp;
+            finish.close();
+            return Boolean.TRUE.equals(result);
+        } catch (SQLException | RuntimeException | Error failure) {
+            undo.closeAfter(failure);
+            throw failure;
         }
     }
 
@@ -153,14 +181,8 @@ final class SqlPushes {
         }
     }
 
-    /** In a {@code @TransactionalEventListener} after the commit, the connection is still bound, but the synchronization has ended. */
-    boolean isInTransaction() {
-        return TransactionSynchronizationManager.isActualTransactionActive() && TransactionSynchronizationManager.isSynchronizationActive()
-            && TransactionSynchronizationManager.hasResource(database);
-    }
-
-    boolean isAfterTransaction() {
-        return FinishedTransactions.holdsConnectionTo(database);
+    PushContext context() {
+        return PushContext.of(database);
     }
 
     DataSource database() {

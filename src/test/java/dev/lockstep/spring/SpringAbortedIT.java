@@ -138,7 +138,7 @@ class SpringAbortedIT extends OnSharedServer {
             TransactionTemplate noBean = new TransactionTemplate(new JdbcTransactionManager(context.getBean(DataSource.class)));
             assertRolledBack(noBean, () -> orders.store("another manager", () -> { }), () -> swallowAPush(context));
 
-            assertEquals(List.of(CallTransactions.LISTENER, FinishedTransactions.LISTENER),
+            assertEquals(List.of(CallTransactions.LISTENER, ThreadTransactions.LISTENER),
                 context.getBean(JdbcTransactionManager.class).getTransactionExecutionListeners());
             JdbcTransactionManager audited = new JdbcTransactionManager(context.getBean(DataSource.class));
             audited.addListener(new TransactionExecutionListener() {

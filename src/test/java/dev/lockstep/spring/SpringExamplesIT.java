@@ -14,7 +14,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The examples of docs/spring.md that the shop does not have. */
@@ -46,6 +48,21 @@ class SpringExamplesIT extends OnSharedServer {
         @LockstepListener(queue = "confirmations", mode = Mode.REGULAR, concurrency = "20")
         void sendConfirmation(OrderPlaced order) {
             mailer.send(order.email(), "Thank you for order " + order.orderId());
+        }
+    }
+
+    @QueueDefinition(name = "order-invoices")
+    static class Invoices {
+        @Autowired
+        private JdbcTemplate jdbc;
+        @Autowired
+        private LockstepTemplate lockstep;
+
+        @TransactionalEventListener
+        @Transactional(propagation = Propagation.REQUIRES_NEW)
+        public void invoice(OrderPlaced event) {
+            jdbc.update("insert into order_invoice (order_id) values (?)", event.orderId());
+            lockstep.push("order-invoices", event);
         }
     }
 
@@ -88,6 +105,23 @@ class SpringExamplesIT extends OnSharedServer {
             assertEquals(earlier + 3, kit.pushed("view-statistics").size());
         } finally {
             database.execute("drop table page_view");
+        }
+    }
+
+    @SpringTest
+    void aListenerAfterTheCommitStoresARowAndItsMessage() {
+        TestDatabase database = TestDatabase.ofTestServer();
+        database.execute("create table order_invoice (order_id bigint)");
+        try (ConfigurableApplicationContext context = new Application().start(Invoices.class)) {
+            TestedLockstep kit = context.getBean(TestedLockstep.class);
+            int earlier = kit.pushed("order-invoices").size();
+            context.getBean(TransactionTemplate.class)
+                .executeWithoutResult(status -> context.publishEvent(new OrderPlaced(7, "ada@example.com")));
+
+            assertEquals(List.of("7"), database.texts("select order_id from order_invoice"));
+            assertEquals(earlier + 1, kit.pushed("order-invoices").size());
+        } finally {
+            database.execute("drop table order_invoice");
         }
     }
 

@@ -1,0 +1,39 @@
+package dev.lockstep.spring;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import org.jspecify.annotations.NullMarked;
+import org.postgresql.core.BaseConnection;
+import org.postgresql.core.TransactionState;
+import org.springframework.util.ClassUtils;
+
+/** The state of a connection's transaction in PostgreSQL. Its driver knows that without a round trip. */
+@NullMarked
+enum ConnectionState {
+    IDLE, OPEN, ABORTED;
+
+    private static final boolean HAS_DRIVER = ClassUtils.isPresent("org.postgresql.core.BaseConnection",
+        ConnectionState.class.getClassLoader());
+
+    /** A connection that hides its driver is asked with a statement, and so is never idle. */
+    static ConnectionState of(Connection connection) throws SQLException {
+        if (HAS_DRIVER && connection.isWrapperFor(BaseConnection.class)) {
+            TransactionState state = connection.unwrap(BaseConnection.class).getTransactionState();
+            return state == TransactionState.FAILED ? ABORTED : state == TransactionState.IDLE ? IDLE : OPEN;
+        }
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("select 1");
+            return OPEN;
+        }
+    }
+
+    static boolean isAborted(Connection connection) {
+        try {
+            return of(connection) == ABORTED;
+        } catch (SQLException e) {
+            // the commit reports any other failure itself
+            return "25P02".equals(e.getSQLState());
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package dev.lockstep.spring;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Savepoint;
+import java.util.Date;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.transaction.CannotCreateTransactionException;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Stands in for the connection holder of a finished transaction while its event listeners run. Spring reports neither the beginning of a
+ * method that joins this transaction nor its failure to anybody but the holder.
+ */
+@NullMarked
+final class FinishedConnection extends ConnectionHolder {
+    private final DataSource database;
+    private final ConnectionHolder original;
+    private final ThreadTransactions.Watch transaction;
+    private final boolean isOfJdbcManager;
+    /** The outermost method that has declared a transaction. */
+    private @Nullable JoinedMethod method;
+    /** The transaction of that method if it is {@code NESTED}, which gets no synchronizations. */
+    private @Nullable TransactionExecution nested;
+
+    private FinishedConnection(DataSource database, ConnectionHolder original, ThreadTransactions.Watch transaction) {
+        super(Objects.requireNonNull(original.getConnectionHandle()));
+        this.database = database;
+        this.original = original;
+        this.transaction = transaction;
+        this.isOfJdbcManager = PushContext.hasJdbcTransaction(database);
+        setSynchronizedWithTransaction(original.isSynchronizedWithTransaction());
+        Date deadline = original.getDeadline();
+        if (deadline != null) {
+            setTimeoutInMillis(deadline.toInstant().toEpochMilli() - System.currentTimeMillis());
+        }
+    }
+
+    static void bind(DataSource database, ThreadTransactions.Watch transaction) {
+        if (TransactionSynchronizationManager.getResource(database) instanceof ConnectionHolder original) {
+            rebind(database, new FinishedConnection(database, original, transaction));
+        }
+    }
+
+    private static void rebind(DataSource database, ConnectionHolder holder) {
+        TransactionSynchronizationManager.unbindResource(database);
+        TransactionSynchronizationManager.bindResource(database, holder);
+    }
+
+    /** Those that are bound to this thread. */
+    static Stream<FinishedConnection> all() {
+        return TransactionSynchronizationManager.getResourceMap().values().stream()
+            .filter(FinishedConnection.class::isInstance).map(FinishedConnection.class::cast).toList().stream();
+    }
+
+    ThreadTransactions.Watch transaction() {
+        return transaction;
+    }
+
+    /** Binds the original holder again, and returns its data source. */
+    DataSource unbind() {
+        rebind(database, original);
+        return database;
+    }
+
+    /** The running method that has declared a transaction. The finished transaction has no synchronizations left, so any are its. */
+    Optional<JoinedMethod> method() {
+        if (running().isEmpty() && TransactionSynchronizationManager.isSynchronizationActive()) {
+            method = new JoinedMethod(database, original).register();
+        }
+        return running();
+    }
+
+    private Optional<JoinedMethod> running() {
+        return Optional.ofNullable(method).filter(one -> !one.hasEnded());
+    }
+
+    void beginNested(TransactionExecution savepoint) {
+        if (method().isEmpty()) {
+            method = new JoinedMethod(database, original);
+            nested = savepoint;
+        }
+    }
+
+    void endNested(TransactionExecution savepoint, boolean hasSucceeded) {
+        if (savepoint.equals(nested)) {
+            running().ifPresent(hasSucceeded ? JoinedMethod::afterCommit : JoinedMethod::rollBack);
+        }
+    }
+
+    @Override
+    protected boolean isTransactionActive() {
+        return isOfJdbcManager;
+    }
+
+    @Override
+    public Connection getConnection() {
+        return original.getConnection();
+    }
+
+    @Override
+    public void requested() {
+        method().ifPresent(JoinedMethod::noteSql);
+        original.requested();
+    }
+
+    @Override
+    public void released() {
+        original.released();
+    }
+
+    @Override
+    public Savepoint createSavepoint() throws SQLException {
+        if (running().filter(JoinedMethod::isRollbackOnly).isPresent()) {
+            throw new CannotCreateTransactionException("Cannot create a savepoint in a transaction that is marked as rollback-only");
+        }
+        method().ifPresent(JoinedMethod::noteSql);
+        return original.createSavepoint();
+    }
+
+    /** The mark of an earlier failure must not undo a running method. One that fails itself gets an exception at its end. */
+    @Override
+    public boolean isRollbackOnly() {
+        return method().isEmpty() && original.isRollbackOnly();
+    }
+
+    @Override
+    public void setRollbackOnly() {
+        method().ifPresent(one -> one.setRollbackOnly(true));
+        original.setRollbackOnly();
+    }
+
+    @Override
+    public void resetRollbackOnly() {
+        running().ifPresent(one -> one.setRollbackOnly(false));
+        original.resetRollbackOnly();
+    }
+}

@@ -1,0 +1,222 @@
+package dev.lockstep.spring;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.NullMarked;
+import org.springframework.core.PriorityOrdered;
+import org.springframework.dao.InvalidDataAccessApiUsageException;
+import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * A method that an event listener calls, and that has declared a transaction. Spring lets it join the finished one, and neither commits
+ * nor rolls back its work. If it succeeds and has pushed, this commits its SQL and its pushes together. If it fails, this undoes them.
+ */
+@NullMarked
+final class JoinedMethod implements TransactionSynchronization, PriorityOrdered {
+    private static final Log LOG = LogFactory.getLog(JoinedMethod.class);
+    private static final String SAVEPOINT = "lockstep_method";
+    private static final String REMEDY = " Give the method a transaction of its own, with @Transactional(propagation = REQUIRES_NEW)";
+
+    /** How the connection was when the method first used it. */
+    private enum Start {
+        UNUSED,
+        /** Its statements commit at once, until it pushes. */
+        AUTOCOMMIT,
+        EMPTY,
+        /** A savepoint separates its SQL from earlier SQL. */
+        SAVEPOINT,
+        /** It has earlier SQL, and its caller may have handed it the connection. */
+        MIXED
+    }
+
+    private final DataSource database;
+    private final ConnectionHolder holder;
+    private Start start = Start.UNUSED;
+    private boolean hasAutocommitted;
+    private boolean hasPushed;
+    private boolean isRollbackOnly;
+    private boolean isCompleting;
+    private boolean hasEnded;
+    private Runnable whenCommitted = () -> { };
+
+    JoinedMethod(DataSource database, ConnectionHolder holder) {
+        this.database = database;
+        this.holder = holder;
+    }
+
+    JoinedMethod register() {
+        TransactionSynchronizationManager.registerSynchronization(this);
+        return this;
+    }
+
+    boolean hasEnded() {
+        return hasEnded;
+    }
+
+    boolean isRollbackOnly() {
+        return isRollbackOnly;
+    }
+
+    void setRollbackOnly(boolean value) {
+        isRollbackOnly = value;
+    }
+
+    /** Called before each use of the connection by the application. */
+    void noteSql() {
+        markStart();
+        hasAutocommitted |= start == Start.AUTOCOMMIT && !hasPushed;
+    }
+
+    private void markStart() {
+        if (start != Start.UNUSED) {
+            return;
+        }
+        start = Start.MIXED;
+        try {
+            Connection connection = holder.getConnection();
+            if (connection.getAutoCommit()) {
+                start = Start.AUTOCOMMIT;
+            } else if (ConnectionState.of(connection) == ConnectionState.IDLE) {
+                start = Start.EMPTY;
+            } else if (!holder.isOpen() && ConnectionState.of(connection) == ConnectionState.OPEN) {
+                Savepoints.set(connection, SAVEPOINT);
+                start = Start.SAVEPOINT;
+            }
+        } catch (SQLException e) {
+            LOG.debug("The statement of the application will report this failure", e);
+        }
+    }
+
+    void beginPush() {
+        markStart();
+        if (hasPushed) {
+            return;
+        }
+        hasPushed = true;
+        if (start == Start.AUTOCOMMIT) {
+            try {
+                holder.getConnection().setAutoCommit(false);
+            } catch (SQLException e) {
+                throw new UncategorizedSQLException("begin", null, e);
+            }
+        }
+    }
+
+    void whenCommitted(Runnable action) {
+        whenCommitted = action;
+    }
+
+    @Override
+    public int getOrder() {
+        return HIGHEST_PRECEDENCE;
+    }
+
+    /** The exception is no {@code TransactionException}: after one of those, another manager would not roll back. */
+    @Override
+    public void beforeCommit(boolean readOnly) {
+        isCompleting = true;
+        if (!hasPushed) {
+            return;
+        }
+        if (isRollbackOnly || ConnectionState.isAborted(holder.getConnection())) {
+            throw new InvalidDataAccessApiUsageException("nothing was committed: a statement or a @Transactional method has failed, and"
+                + " its exception was caught. Rethrow it, or use REQUIRES_NEW for the part that may fail");
+        }
+        if (JpaSession.hasLostChanges(database)) {
+            throw new InvalidDataAccessApiUsageException("nothing was committed: Spring will never write the JPA changes of this method,"
+                + " because it has joined a transaction that has finished." + REMEDY);
+        }
+    }
+
+    @Override
+    public void beforeCompletion() {
+        isCompleting = true;
+    }
+
+    /** Checks again, because later callbacks may have written. */
+    @Override
+    public void afterCommit() {
+        try {
+            beforeCommit(false);
+        } catch (RuntimeException refusal) {
+            rollBack();
+            throw refusal;
+        }
+        commit();
+    }
+
+    /** One that was first used in an {@code afterCommit} callback gets only this call. */
+    @Override
+    public void afterCompletion(int status) {
+        if (hasEnded) {
+            return;
+        }
+        if (isCompleting || status == STATUS_ROLLED_BACK || isRollbackOnly) {
+            rollBack();
+        } else {
+            commit();
+            if (hasPushed) {
+                LatePushes.warnOfLostEntities(database);
+            }
+        }
+    }
+
+    private void commit() {
+        hasEnded = true;
+        if (hasPushed) {
+            end("commit", Connection::commit);
+            whenCommitted.run();
+        }
+    }
+
+    /** A method that has only written rows is undone too, or the next push would commit them. */
+    void rollBack() {
+        hasEnded = true;
+        if (!hasPushed && !(isRollbackOnly && (start == Start.EMPTY || start == Start.SAVEPOINT))) {
+            return;
+        }
+        end("rollback", connection -> {
+            if (start != Start.SAVEPOINT) {
+                connection.rollback();
+                return;
+            }
+            Savepoints.rollBackTo(connection, SAVEPOINT);
+            if (hasPushed) {
+                connection.commit();
+            }
+        });
+        if (start == Start.MIXED) {
+            LOG.warn("A method that an event listener calls has failed. Its rollback has also undone the listener's earlier SQL." + REMEDY);
+        } else if (hasAutocommitted) {
+            LOG.warn("A method that an event listener calls has failed, and its pushes are undone. Its SQL before the first push stays,"
+                + " because that ran with autocommit." + REMEDY);
+        }
+    }
+
+    private interface Ending {
+        void apply(Connection connection) throws SQLException;
+    }
+
+    private void end(String task, Ending ending) {
+        Connection connection = holder.getConnection();
+        try {
+            try {
+                ending.apply(connection);
+            } finally {
+                if (start == Start.AUTOCOMMIT && !connection.isClosed()) {
+                    // after a failure, switching autocommit on would commit what is left
+                    connection.rollback();
+                    connection.setAutoCommit(true);
+                }
+            }
+        } catch (SQLException e) {
+            throw new UncategorizedSQLException(task, null, e);
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package dev.lockstep.spring;
+
+import java.sql.Connection;
+import javax.sql.DataSource;
+import org.jspecify.annotations.NullMarked;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.SimpleConnectionHandle;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** Where this thread's transaction on a data source stands, and so who would commit a push. */
+@NullMarked
+sealed interface PushContext {
+    /** Nobody would, so a push is refused. */
+    record None() implements PushContext {
+    }
+
+    /** A transaction manager commits the push. In an {@code afterCommit} callback, the watch does, together with the callback's SQL. */
+    record Managed(ThreadTransactions.Watch transaction) implements PushContext {
+    }
+
+    /** The same for a manager that reports nothing to the starter, because it is no bean. */
+    record Unwatched() implements PushContext {
+    }
+
+    /** The transaction has finished, and the code has declared no other, so the push commits by itself. */
+    record Alone(ThreadTransactions.Watch transaction) implements PushContext {
+    }
+
+    /** A method has joined a finished transaction, so its pushes commit when it ends. */
+    record Joined(JoinedMethod method) implements PushContext {
+    }
+
+    /** Whether the push is part of a transaction that Spring has begun. */
+    default boolean hasManager() {
+        return this instanceof Managed || this instanceof Unwatched;
+    }
+
+    static PushContext of(DataSource database) {
+        Object bound = TransactionSynchronizationManager.getResource(database);
+        if (bound instanceof FinishedConnection finished) {
+            return finished.transaction().isReadOnly() ? new None()
+                : finished.method().<PushContext>map(Joined::new).orElseGet(() -> new Alone(finished.transaction()));
+        }
+        if (!(bound instanceof ConnectionHolder holder) || !TransactionSynchronizationManager.isActualTransactionActive()
+                || !TransactionSynchronizationManager.isSynchronizationActive()) {
+            return new None();
+        }
+        return ThreadTransactions.owning(holder)
+            .map(transaction -> transaction.hasCommitted() ? inCallback(database, transaction) : new Managed(transaction))
+            .orElseGet(() -> isOfAManager(database, holder) ? new Unwatched() : new None());
+    }
+
+    /** JPA switches the pool's autocommit on again before the callbacks. */
+    private static PushContext inCallback(DataSource database, ThreadTransactions.Watch transaction) {
+        if (!Boolean.TRUE.equals(new JdbcTemplate(database).execute(Connection::getAutoCommit))) {
+            return new Managed(transaction);
+        }
+        return transaction.isReadOnly() || JpaSession.hasLostChanges(database) ? new None() : new Alone(transaction);
+    }
+
+    /** False for a connection that a {@code JdbcTemplate} has merely bound to the transaction of another data source. */
+    private static boolean isOfAManager(DataSource database, ConnectionHolder holder) {
+        boolean isOfJpa = holder.getConnectionHandle() != null && !(holder.getConnectionHandle() instanceof SimpleConnectionHandle);
+        return isOfJpa || hasJdbcTransaction(database) || ThreadTransactions.isInJta();
+    }
+
+    /** Only a transaction manager can read this from a holder. */
+    static boolean hasJdbcTransaction(DataSource database) {
+        return new DataSourceTransactionManager(database) {
+            boolean hasTransaction() {
+                return isExistingTransaction(doGetTransaction());
+            }
+        }.hasTransaction();
+    }
+}

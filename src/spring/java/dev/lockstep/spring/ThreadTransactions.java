@@ -1,0 +1,202 @@
+package dev.lockstep.spring;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.PriorityOrdered;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.JdbcTransactionObjectSupport;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.jta.JtaTransactionObject;
+import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Follows the transactions of this thread for {@link PushContext}. Spring shows a transaction as open until its last callback and event
+ * listener have returned.
+ */
+@NullMarked
+final class ThreadTransactions implements TransactionExecutionListener {
+    static final ThreadTransactions LISTENER = new ThreadTransactions();
+
+    private static final Log LOG = LogFactory.getLog(ThreadTransactions.class);
+    private static final ThreadLocal<List<Watch>> WATCHED = ThreadLocal.withInitial(ArrayList::new);
+
+    /** One transaction. It runs before the synchronizations of the application. */
+    static final class Watch implements TransactionSynchronization, PriorityOrdered {
+        private final DefaultTransactionStatus status;
+        private final @Nullable ConnectionHolder holder;
+        private boolean isSuspended;
+        private boolean isCommitting;
+        private boolean hasCommitted;
+        private boolean hasPushedLate;
+        private @Nullable DataSource pushedInside;
+
+        private Watch(DefaultTransactionStatus status) {
+            this.status = status;
+            this.holder = holderOf(status).orElse(null);
+        }
+
+        boolean hasCommitted() {
+            return hasCommitted;
+        }
+
+        boolean isReadOnly() {
+            return status.isReadOnly();
+        }
+
+        void notePush(DataSource database) {
+            if (hasCommitted || !WATCHED.get().contains(this)) {
+                hasPushedLate = true;
+            } else if (isSuspended) {
+                pushedInside = database;
+            }
+        }
+
+        @Override
+        public int getOrder() {
+            return HIGHEST_PRECEDENCE;
+        }
+
+        @Override
+        public void suspend() {
+            isSuspended = true;
+        }
+
+        /** A push in another manager's transaction could register its check only with that one. */
+        @Override
+        public void resume() {
+            isSuspended = false;
+            if (pushedInside != null) {
+                CommitCheck.of(pushedInside);
+            }
+        }
+
+        @Override
+        public void beforeCommit(boolean readOnly) {
+            isCommitting = true;
+        }
+
+        @Override
+        public void afterCommit() {
+            hasCommitted = true;
+        }
+
+        @Override
+        public void afterCompletion(int outcome) {
+            WATCHED.get().remove(this);
+            boundDatabase().ifPresent(database -> {
+                try {
+                    if (outcome == STATUS_UNKNOWN || isCommitting && outcome == STATUS_ROLLED_BACK) {
+                        rollBack(database);
+                    } else if (hasPushedLate) {
+                        LatePushes.commit(database);
+                    }
+                } finally {
+                    FinishedConnection.bind(database, this);
+                }
+            });
+        }
+
+        private Optional<DataSource> boundDatabase() {
+            return TransactionSynchronizationManager.getResourceMap().entrySet().stream()
+                .filter(bound -> bound.getValue().equals(holder)).map(Map.Entry::getKey)
+                .filter(DataSource.class::isInstance).map(DataSource.class::cast).findAny();
+        }
+
+        /**
+         * Spring does not roll back if a {@code beforeCommit} callback throws a {@code TransactionException}. With JDBC, the pool or a
+         * listener's push would then commit the failed work. With JPA, the connection would keep its locks for ever.
+         */
+        private void rollBack(DataSource database) {
+            JpaSession jpa = JpaSession.on(database);
+            try {
+                if (jpa != null) {
+                    jpa.rollBack();
+                } else if (holder != null && PushContext.hasJdbcTransaction(database)) {
+                    holder.getConnection().rollback();
+                }
+            } catch (SQLException | RuntimeException e) {
+                LOG.debug("The failure of the commit has reported this", e);
+            }
+        }
+    }
+
+    private ThreadTransactions() {
+    }
+
+    static Optional<Watch> owning(ConnectionHolder holder) {
+        return WATCHED.get().stream().filter(one -> holder.equals(one.holder)).findAny();
+    }
+
+    /** Whether the synchronizations that are registered now belong to a watched transaction. */
+    static boolean isCurrentWatched() {
+        return WATCHED.get().stream().anyMatch(one -> !one.isSuspended);
+    }
+
+    /** There the data source itself enlists its connections. */
+    static boolean isInJta() {
+        return WATCHED.get().stream().anyMatch(one -> !one.isSuspended && one.status.getTransaction() instanceof JtaTransactionObject);
+    }
+
+    private static Optional<ConnectionHolder> holderOf(TransactionExecution transaction) {
+        return transaction instanceof DefaultTransactionStatus status && status.hasTransaction()
+            && status.getTransaction() instanceof JdbcTransactionObjectSupport jdbc && jdbc.hasConnectionHolder()
+            ? Optional.of(jdbc.getConnectionHolder()) : Optional.empty();
+    }
+
+    private static Optional<FinishedConnection> nestedIn(TransactionExecution transaction) {
+        return transaction.isNested()
+            ? holderOf(transaction).filter(FinishedConnection.class::isInstance).map(FinishedConnection.class::cast) : Optional.empty();
+    }
+
+    @Override
+    public void beforeBegin(TransactionExecution transaction) {
+        nestedIn(transaction).ifPresent(finished -> finished.beginNested(transaction));
+    }
+
+    @Override
+    public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
+        if (failure != null) {
+            end(transaction, false);
+        } else if (transaction instanceof DefaultTransactionStatus status && status.isNewTransaction() && status.isNewSynchronization()) {
+            Watch watch = new Watch(status);
+            TransactionSynchronizationManager.registerSynchronization(watch);
+            WATCHED.get().add(watch);
+        }
+    }
+
+    @Override
+    public void beforeCommit(TransactionExecution transaction) {
+        CommitCheck.endingWith(transaction).forEach(CommitCheck::checkAfterCallbacks);
+    }
+
+    @Override
+    public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
+        end(transaction, failure == null);
+    }
+
+    @Override
+    public void afterRollback(TransactionExecution transaction, @Nullable Throwable failure) {
+        end(transaction, false);
+    }
+
+    private static void end(TransactionExecution transaction, boolean hasSucceeded) {
+        nestedIn(transaction).ifPresent(finished -> finished.endNested(transaction, hasSucceeded));
+        FinishedConnection.all().filter(finished -> finished.transaction().status.equals(transaction)).forEach(finished -> {
+            DataSource database = finished.unbind();
+            if (finished.transaction().hasPushedLate) {
+                LatePushes.warnOfLostEntities(database);
+            }
+        });
+    }
+}

@@ -1,0 +1,309 @@
+package dev.lockstep.spring;
+
+import static dev.lockstep.spring.Application.assertSays;
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.lockstep.spring.SpringAfterCompletionIT.Events;
+import dev.lockstep.spring.SpringAfterCompletionIT.Later;
+import dev.lockstep.testing.SqlSession;
+import dev.lockstep.testing.TestDatabase;
+import dev.lockstep.testing.TestQueue;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import java.sql.Connection;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.function.Executable;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Methods that declare a transaction which Spring does not commit on Lockstep's connection. {@link SpringProgramsIT} combines them. */
+class SpringJoinedIT extends OnSharedServer {
+    static class Service {
+        @Transactional
+        public void call(Runnable body) {
+            body.run();
+        }
+    }
+
+    static class Entities {
+        @PersistenceContext
+        private EntityManager entities;
+    }
+
+    private ConfigurableApplicationContext context;
+    private TestQueue queue;
+    private Output log;
+
+    @SpringTest
+    void withJdbc() {
+        check(withPool(true).start(Events.class, Service.class), this::aFailureUndoesTheMethod, this::aSuccessCommitsTheMethod,
+            this::theListenersSqlIsKept, this::aLostListenersSqlIsReported, this::aCaughtFailureIsReported, this::aCaughtRefusalCostsNoRow,
+            this::anEarlierRollbackDoesNotCount, this::aBoundConnectionIsNoTransaction, this::aFailureBeforeTheCommitStoresNothing);
+    }
+
+    @SpringTest
+    void withJdbcWithoutAutocommit() {
+        check(withPool(false).start(Events.class, Service.class), this::aFailureUndoesTheMethod,
+            this::aSuccessCommitsTheMethod, this::theListenersSqlIsKept, this::aBoundConnectionIsNoTransaction);
+    }
+
+    @SpringTest
+    void withJpa() {
+        Application application = withPool(true).withJpa().with("spring.datasource.hikari.auto-commit", true);
+        check(application.start(Events.class, Service.class, Entities.class),
+            this::anEntityIsRefused, this::aListenersEntityIsReported, this::aSuccessCommitsTheMethod, this::autocommittedSqlIsReported,
+            this::anEarlierRollbackDoesNotCount, this::aMethodIsRefusedAfterAReadOnlyTransaction, this::aCallbackPushesUnlessItHasAnEntity,
+            this::aFailureBeforeTheCommitStoresNothing);
+    }
+
+    @SpringTest
+    void aJoinedMethodIsRecorded() {
+        try (ConfigurableApplicationContext started = new Application().with("lockstep.enabled", false).start(Events.class, Service.class)) {
+            context = started;
+            LockstepTemplate lockstep = context.getBean(LockstepTemplate.class);
+            assertNull(inListener(() -> inMethod(() -> lockstep.push("mails", "kept"))));
+            assertSays("the credit fails", inListener(() -> inMethod(() -> {
+                lockstep.push("mails", "undone");
+                fail();
+            })));
+            assertEquals(List.of("kept"), context.getBean(RecordedPushes.class).payloads("mails", String.class));
+        }
+    }
+
+    private void anEntityIsRefused() {
+        assertSays("REQUIRES_NEW", inListener(() -> inMethod(() -> {
+            persist("order");
+            push("job");
+        })));
+        assertSays("the credit fails", inListener(() -> inMethod(() -> {
+            persist("order");
+            push("job");
+            fail();
+        })));
+        assertStored(List.of(), List.of());
+    }
+
+    private void aListenersEntityIsReported() {
+        assertNull(inListener(() -> push("quiet")));
+        assertWarnings(0, "JPA changes");
+        assertNull(inListener(() -> {
+            push("job");
+            persist("order");
+        }));
+        assertWarnings(1, "JPA changes");
+        assertStored(List.of(), List.of("quiet", "job"));
+    }
+
+    private void aFailureUndoesTheMethod() {
+        assertSays("the credit fails", inListener(this::transferAndFail));
+        assertStored(List.of(), List.of());
+        assertWarnings(0, "REQUIRES_NEW");
+    }
+
+    private void aSuccessCommitsTheMethod() {
+        assertNull(inListener(() -> inMethod(() -> {
+            insert("debit");
+            push("job");
+            insert("credit");
+        })));
+        assertStored(List.of("credit", "debit"), List.of("job"));
+    }
+
+    private void theListenersSqlIsKept() {
+        assertNull(inListener(() -> {
+            insert("audit");
+            assertThrows(IllegalStateException.class, this::transferAndFail);
+            assertThrows(IllegalStateException.class, () -> inMethod(() -> {
+                insert("a debit without a push");
+                fail();
+            }));
+            push("failed");
+        }));
+        assertStored(List.of("audit"), List.of("failed"));
+        assertWarnings(0, "REQUIRES_NEW");
+    }
+
+    private void aLostListenersSqlIsReported() {
+        assertSays("the credit fails", inListener(() -> context.getBean(JdbcTemplate.class).execute((Connection held) -> {
+            insert("audit");
+            transferAndFail();
+            return null;
+        })));
+        assertStored(List.of(), List.of());
+        assertWarnings(1, "earlier SQL");
+    }
+
+    private void autocommittedSqlIsReported() {
+        assertSays("the credit fails", inListener(this::transferAndFail));
+        assertStored(List.of("debit"), List.of());
+        assertWarnings(1, "autocommit");
+    }
+
+    private void aCaughtFailureIsReported() {
+        assertSays("nothing was committed", inListener(() -> inMethod(() -> {
+            push("job");
+            assertThrows(IllegalStateException.class, this::transferAndFail);
+        })));
+        assertStored(List.of(), List.of());
+    }
+
+    private void aCaughtRefusalCostsNoRow() {
+        assertNull(inListener(() -> inMethod(() -> {
+            push("job");
+            assertThrows(DataAccessException.class, () -> context.getBean(LockstepTemplate.class).push("no-such-queue", 1));
+            insert("put off");
+        })));
+        assertStored(List.of("put off"), List.of("job"));
+    }
+
+    private void anEarlierRollbackDoesNotCount() {
+        assertThrows(IllegalStateException.class, () -> inMethod(() -> inMethod(() -> {
+            context.publishEvent(new Later(() -> inMethod(() -> push("compensate"))));
+            context.getBeanProvider(Entities.class).ifAvailable(jpa -> persist("undone"));
+            fail();
+        })));
+        assertStored(List.of(), List.of("compensate"));
+    }
+
+    /** Hibernate would not even notice a change of an entity. */
+    private void aMethodIsRefusedAfterAReadOnlyTransaction() {
+        TransactionTemplate reading = new TransactionTemplate(context.getBean(JpaTransactionManager.class));
+        reading.setReadOnly(true);
+        reading.executeWithoutResult(status -> context.publishEvent(new Later(() -> inMethod(() -> push("viewed")))));
+        assertSays("REQUIRES_NEW", context.getBean(Events.class).failures.poll());
+        assertStored(List.of(), List.of());
+    }
+
+    private void aCallbackPushesUnlessItHasAnEntity() {
+        inCallback(() -> push("job"));
+        assertSays("REQUIRES_NEW", assertThrows(IllegalTransactionStateException.class, () -> inCallback(() -> {
+            persist("order");
+            push("job without its order");
+        })));
+        assertStored(List.of(), List.of("job"));
+    }
+
+    /** Spring does not roll back after this kind of exception. */
+    private void aFailureBeforeTheCommitStoresNothing() {
+        assertThrows(IllegalTransactionStateException.class, () -> inMethod(() -> {
+            insert("debit");
+            push("job");
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void beforeCommit(boolean readOnly) {
+                    throw new IllegalTransactionStateException("the credit fails");
+                }
+            });
+        }));
+        inMethod(() -> push("the connection is back"));
+        assertStored(List.of(), List.of("the connection is back"));
+    }
+
+    private void aBoundConnectionIsNoTransaction() {
+        inOtherTransaction(status -> {
+            LockstepTemplate lockstep = context.getBean(LockstepTemplate.class);
+            assertThrows(IllegalTransactionStateException.class, () -> push("job"));
+            assertThrows(IllegalTransactionStateException.class, () -> lockstep.pushAll(queue.name(), List.of("job")));
+        });
+        assertStored(List.of(), List.of());
+    }
+
+    /** A single connection shows that no push needs a second. */
+    private static Application withPool(boolean autoCommit) {
+        return new Application().with("spring.datasource.hikari.maximum-pool-size", 1)
+            .with("spring.datasource.hikari.auto-commit", autoCommit);
+    }
+
+    private void check(ConfigurableApplicationContext started, Runnable... cases) {
+        try (started) {
+            context = started;
+            assertAll(List.of(cases).stream().<Executable>map(one -> () -> {
+                Row.createTable();
+                queue = new TestQueue();
+                context.getBean(Events.class).failures.clear();
+                try (Output output = new Output()) {
+                    log = output;
+                    one.run();
+                }
+            }));
+        }
+    }
+
+    /** Returns the listener's exception, or null. */
+    private RuntimeException inListener(Runnable listener) {
+        inMethod(() -> context.publishEvent(new Later(listener)));
+        return context.getBean(Events.class).failures.poll();
+    }
+
+    private void inCallback(Runnable callback) {
+        inMethod(() -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCommit() {
+                callback.run();
+            }
+        }));
+    }
+
+    private void inMethod(Runnable body) {
+        context.getBean(Service.class).call(body);
+    }
+
+    /** After a read from Lockstep's data source. */
+    private void inOtherTransaction(Consumer<TransactionStatus> body) {
+        JdbcTransactionManager reports = new JdbcTransactionManager(TestDatabase.ofTestServer().dataSource());
+        context.getBeanFactory().initializeBean(reports, "reports");
+        new TransactionTemplate(reports).executeWithoutResult(status -> {
+            context.getBean(JdbcTemplate.class).execute("select 1");
+            body.accept(status);
+        });
+    }
+
+    private void transferAndFail() {
+        inMethod(() -> {
+            insert("debit");
+            push("job");
+            insert("fee");
+            fail();
+        });
+    }
+
+    private static void fail() {
+        throw new IllegalStateException("the credit fails");
+    }
+
+    private void insert(String name) {
+        context.getBean(JdbcTemplate.class).update("insert into spring_row (name) values (?)", name);
+    }
+
+    private void persist(String name) {
+        Row row = new Row();
+        row.name = name;
+        context.getBean(Entities.class).entities.persist(row);
+    }
+
+    private void push(String payload) {
+        context.getBean(LockstepTemplate.class).push(queue.name(), payload);
+    }
+
+    private void assertStored(List<String> rows, List<String> messages) {
+        SqlSession.awaitMoved(TestDatabase.ofTestServer(), queue.name());
+        assertEquals(List.of(rows, messages), List.of(Row.names(), queue.drain("g")));
+    }
+
+    private void assertWarnings(int count, String text) {
+        assertEquals(count, log.linesWith(text).size(), () -> log.linesWith("").toString());
+    }
+}
