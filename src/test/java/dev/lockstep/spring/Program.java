@@ -1,0 +1,133 @@
+package dev.lockstep.spring;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.event.TransactionPhase;
+
+/** A small program that nests transactions, and in them writes rows, pushes and fails. Its seed decides everything. */
+record Program(int seed, boolean isListener, List<Statement> body) {
+    sealed interface Statement {
+    }
+
+    enum Writer { JDBC, JPA, JPA_WITH_FLUSH }
+
+    enum Sender { PUSH, PUSH_ALL, TIMER }
+
+    enum Phase { BEFORE_COMMIT, BEFORE_COMPLETION, AFTER_COMMIT, AFTER_COMPLETION }
+
+    enum Action implements Statement { READ, THROW, FAILING_SQL, FAILING_PUSH }
+
+    record Insert(int id, Writer writer) implements Statement {
+    }
+
+    /** A message and its twin row. */
+    record Twins(int id, Writer writer, Sender sender, boolean isRowFirst) implements Statement {
+    }
+
+    record Method(boolean hasOtherManager, Propagation propagation, boolean isReadOnly, boolean setsRollbackOnly, List<Statement> body)
+        implements Statement {
+    }
+
+    record Caught(List<Statement> body) implements Statement {
+    }
+
+    record Event(TransactionPhase phase, List<Statement> body) implements Statement {
+    }
+
+    record Callback(Phase phase, List<Statement> body) implements Statement {
+    }
+
+    static Program of(int seed, boolean hasJpa) {
+        // the first numbers of neighboring seeds are alike
+        Draw draw = new Draw(new Random(new Random(seed).nextLong() * 31 + seed), hasJpa);
+        boolean isListener = draw.chance(15);
+        return new Program(seed, isListener, isListener ? draw.block(1, false) : List.of(draw.method(0)));
+    }
+
+    private static final class Draw {
+        private static final int MAX_DEPTH = 5;
+
+        private final Random random;
+        private final boolean hasJpa;
+        private int ids;
+
+        Draw(Random random, boolean hasJpa) {
+            this.random = random;
+            this.hasJpa = hasJpa;
+        }
+
+        List<Statement> block(int depth, boolean prefersMethods) {
+            return Stream.generate(() -> prefersMethods && chance(50) ? method(depth) : statement(depth))
+                .limit(1 + random.nextInt(3)).toList();
+        }
+
+        private Statement statement(int depth) {
+            if (depth >= MAX_DEPTH || chance(30 + 8 * depth)) {
+                return chance(55) ? new Twins(++ids, writer(), oneOf(Sender.values()), chance(70))
+                    : chance(25) ? new Insert(++ids, writer()) : chance(40) ? Action.THROW : oneOf(Action.values());
+            }
+            return switch (random.nextInt(7)) {
+                case 0, 1 -> method(depth);
+                case 2 -> new Caught(block(depth + 1, true));
+                case 3 -> new Callback(oneOf(Phase.values()), block(depth + 1, true));
+                default -> new Event(oneOf(TransactionPhase.values()), block(depth + 1, true));
+            };
+        }
+
+        Method method(int depth) {
+            Propagation propagation = chance(60) ? Propagation.REQUIRED : oneOf(Propagation.values());
+            boolean hasOtherManager = chance(15);
+            return new Method(hasOtherManager, hasOtherManager ? Propagation.REQUIRED : propagation, chance(8), chance(6),
+                block(depth + 1, false));
+        }
+
+        private Writer writer() {
+            return hasJpa && chance(60) ? oneOf(Writer.JPA, Writer.JPA, Writer.JPA_WITH_FLUSH) : Writer.JDBC;
+        }
+
+        boolean chance(int percent) {
+            return random.nextInt(100) < percent;
+        }
+
+        @SafeVarargs
+        private <T> T oneOf(T... values) {
+            return values[random.nextInt(values.length)];
+        }
+    }
+
+    @Override
+    public String toString() {
+        return block(isListener ? "@LockstepListener" : "request", body);
+    }
+
+    private static String block(String head, List<Statement> body) {
+        return head + " {\n" + body.stream().map(Program::print).collect(Collectors.joining("\n")).indent(2) + "}";
+    }
+
+    private static String print(Statement statement) {
+        if (statement instanceof Twins twins) {
+            List<String> calls = List.of(call(twins.writer(), twins.id()), call(twins.sender(), twins.id()));
+            return twins.isRowFirst() ? calls.get(0) + " " + calls.get(1) : calls.get(1) + " " + calls.get(0);
+        } else if (statement instanceof Insert insert) {
+            return call(insert.writer(), insert.id());
+        } else if (statement instanceof Method method) {
+            return block("@Transactional(" + (method.hasOtherManager() ? "\"other\"" : method.propagation())
+                + (method.isReadOnly() ? ", readOnly)" : ")"), method.body()) + (method.setsRollbackOnly() ? " // ends rollback-only" : "");
+        } else if (statement instanceof Caught caught) {
+            return block("try", caught.body()) + " catch";
+        } else if (statement instanceof Event event) {
+            return block("@TransactionalEventListener(" + event.phase() + ")", event.body());
+        } else if (statement instanceof Callback callback) {
+            return block("synchronization(" + callback.phase() + ")", callback.body());
+        }
+        return call(statement, "");
+    }
+
+    private static String call(Object name, Object argument) {
+        return name.toString().toLowerCase(Locale.ROOT) + "(" + argument + ");";
+    }
+}

@@ -1,0 +1,123 @@
+package dev.lockstep.spring;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What a {@link Program} has done, and the rule for what it may have stored: the rows and messages of a declared transaction are all
+ * stored, or none. The manual names three exceptions:
+ *
+ * <ul>
+ *   <li>a method that an {@code afterCommit} callback calls is treated like the callback
+ *   <li>SQL that runs with autocommit before a method's first push is stored at once
+ *   <li>another manager's transaction in a joined method commits its own rows and messages, unless that method has pushed before
+ * </ul>
+ */
+final class ProgramBooks {
+    /** A transaction that the program has declared. */
+    static final class Declared {
+        /** Null unless this is a savepoint. */
+        final Declared outer;
+        /** Whether Spring has begun it on Lockstep's data source. */
+        final boolean isReal;
+        final boolean hasOtherManager;
+        boolean hasFailed;
+        boolean hasPushed;
+        /** Something has gone wrong in it, so it may be refused. */
+        boolean isDisturbed;
+        boolean isSplit;
+
+        Declared(Declared outer, boolean isReal, boolean hasOtherManager) {
+            this.outer = outer;
+            this.isReal = isReal;
+            this.hasOtherManager = hasOtherManager;
+        }
+
+        Declared root() {
+            return outer == null ? this : outer.root();
+        }
+
+        boolean isUndone() {
+            return hasFailed || outer != null && outer.isUndone();
+        }
+    }
+
+    /** A row, a message, or both. */
+    static final class Entry {
+        final String name;
+        /** Null outside a declared transaction. */
+        final Declared declared;
+        final boolean isInCallback;
+        boolean hasRow;
+        boolean isJdbc;
+        boolean isAutocommitted;
+        boolean isPushed;
+        boolean wasRowFirst;
+
+        private Entry(String name, Declared declared, boolean isInCallback) {
+            this.name = name;
+            this.declared = declared;
+            this.isInCallback = isInCallback;
+        }
+    }
+
+    private final List<Entry> entries = new ArrayList<>();
+    private final List<String> refusals = new ArrayList<>();
+    private boolean hasAnyFailure;
+
+    Entry enter(String name, Declared declared, boolean isInCallback) {
+        entries.add(new Entry(name, declared, isInCallback));
+        return entries.get(entries.size() - 1);
+    }
+
+    void noteFailure(Declared declared) {
+        hasAnyFailure = true;
+        if (declared != null) {
+            declared.root().isDisturbed = true;
+        }
+    }
+
+    void noteWrongRefusal(RuntimeException refusal) {
+        refusals.add("a plain transaction was refused: " + refusal);
+    }
+
+    List<String> violations(Set<String> rows, Set<String> messages) {
+        List<String> found = new ArrayList<>(refusals);
+        for (Entry entry : entries) {
+            boolean row = rows.contains(entry.name);
+            boolean message = messages.contains(entry.name);
+            if (!isAllowed(entry, row, message)) {
+                found.add(entry.name + ": " + (row ? "a row" : "no row") + " and " + (message ? "a message" : "no message"));
+            }
+        }
+        return found;
+    }
+
+    private boolean isAllowed(Entry entry, boolean row, boolean message) {
+        if (message && !entry.isPushed) {
+            return false;
+        }
+        if (entry.declared == null) {
+            return !entry.isPushed || isAllowedWithoutTransaction(entry, row, message);
+        }
+        Declared root = entry.declared.root();
+        boolean areTwins = !entry.isPushed || !entry.hasRow || row == message || row && entry.isAutocommitted;
+        if (root.isSplit) {
+            return areTwins;
+        }
+        if (entry.declared.isUndone()) {
+            // a transaction of Spring's without a push is not Lockstep's to end
+            return !message && (!row || entry.isAutocommitted || !root.hasPushed && (root.isReal || root.hasOtherManager));
+        }
+        return !root.hasPushed || row == entry.hasRow && message == entry.isPushed;
+    }
+
+    /** A listener's push commits at once, with its earlier SQL. A callback's commits with all its SQL, unless something fails. */
+    private boolean isAllowedWithoutTransaction(Entry entry, boolean row, boolean message) {
+        if (entry.isInCallback) {
+            return (message || hasAnyFailure) && (!entry.isJdbc || row == message || row && entry.isAutocommitted);
+        }
+        return message && (row || !entry.isJdbc || !entry.wasRowFirst);
+    }
+}

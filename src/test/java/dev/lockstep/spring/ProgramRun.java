@@ -1,0 +1,295 @@
+package dev.lockstep.spring;
+
+import dev.lockstep.spring.Program.Action;
+import dev.lockstep.spring.Program.Phase;
+import dev.lockstep.spring.Program.Statement;
+import dev.lockstep.spring.Program.Writer;
+import dev.lockstep.spring.ProgramBooks.Declared;
+import dev.lockstep.spring.ProgramBooks.Entry;
+import dev.lockstep.step.Timer;
+import jakarta.persistence.EntityManager;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.time.Duration;
+import java.util.List;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.event.TransactionPhase;
+import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Runs a {@link Program} in an application, and keeps its books. It learns where a statement runs from Spring, not from Lockstep. */
+final class ProgramRun {
+    /** The {@code entities} are null without JPA. */
+    record Beans(LockstepTemplate lockstep, JdbcTemplate jdbc, EntityManager entities, PlatformTransactionManager manager,
+                 PlatformTransactionManager otherManager, ApplicationEventPublisher events, String queue) {
+    }
+
+    /** The application's listener for the phase runs the action. */
+    record Published(TransactionPhase phase, Runnable action) {
+    }
+
+    /**
+     * @param declared null outside a declared transaction
+     * @param isPlain whether a push must be accepted here
+     */
+    private record Place(Declared declared, boolean isInCallback, boolean isPlain) {
+        static final Place NOWHERE = new Place(null, false, false);
+    }
+
+    /** Where the callbacks and listeners run that a statement registers. */
+    private record Phases(Place before, Place afterCommit, Place afterCompletion) {
+        static final Phases NONE = new Phases(Place.NOWHERE, Place.NOWHERE, Place.NOWHERE);
+
+        static Phases of(Place own) {
+            return new Phases(own, new Place(null, true, own.isPlain()), new Place(null, false, own.isPlain()));
+        }
+    }
+
+    final Program program;
+    final ProgramBooks books = new ProgramBooks();
+    /** The transaction of the {@code @LockstepListener}, if one runs the program. */
+    final Declared ofListener = new Declared(null, true, false);
+    private final Beans beans;
+    /** After a failed statement or an entity that nobody writes, a finished transaction's connection may be refused. */
+    private boolean isSpoilt;
+
+    ProgramRun(Program program, Beans beans) {
+        this.program = program;
+        this.beans = beans;
+    }
+
+    void runAsRequest() {
+        runCaught(program.body(), Place.NOWHERE, Phases.NONE);
+    }
+
+    void runAsListener() {
+        Place place = new Place(ofListener, false, true);
+        run(program.body(), place, Phases.of(place));
+    }
+
+    private void runCaught(List<Statement> body, Place place, Phases phases) {
+        try {
+            run(body, place, phases);
+        } catch (RuntimeException caught) {
+            books.noteFailure(place.declared());
+        }
+    }
+
+    private void run(List<Statement> body, Place place, Phases phases) {
+        try {
+            body.forEach(statement -> run(statement, place, phases));
+        } catch (RuntimeException failure) {
+            books.noteFailure(place.declared());
+            throw failure;
+        }
+    }
+
+    private void run(Statement statement, Place place, Phases phases) {
+        if (statement instanceof Program.Twins twins) {
+            Entry entry = enter(twins.id(), place);
+            entry.wasRowFirst = twins.isRowFirst();
+            if (twins.isRowFirst()) {
+                insert(entry, twins.writer());
+            }
+            push(entry, twins.sender(), place);
+            if (!twins.isRowFirst()) {
+                insert(entry, twins.writer());
+            }
+        } else if (statement instanceof Program.Insert insert) {
+            insert(enter(insert.id(), place), insert.writer());
+        } else if (statement instanceof Program.Method method) {
+            new Call(method, place, phases).run();
+        } else if (statement instanceof Program.Caught caught) {
+            runCaught(caught.body(), place, phases);
+        } else if (statement instanceof Program.Event event) {
+            Phase phase = event.phase() == TransactionPhase.BEFORE_COMMIT ? Phase.BEFORE_COMMIT : Phase.AFTER_COMPLETION;
+            beans.events().publishEvent(new Published(event.phase(), () -> runIn(phase, event.body(), phases)));
+        } else if (statement instanceof Program.Callback callback) {
+            register(callback, phases);
+        } else {
+            act((Action) statement);
+        }
+    }
+
+    private Entry enter(int id, Place place) {
+        return books.enter(program.seed() + "-" + id, place.declared(), place.isInCallback());
+    }
+
+    private void act(Action action) {
+        isSpoilt |= action == Action.FAILING_SQL || action == Action.FAILING_PUSH;
+        switch (action) {
+            case READ -> beans.jdbc().execute("select 1");
+            case FAILING_SQL -> beans.jdbc().execute("select 1 / 0");
+            case FAILING_PUSH -> beans.lockstep().push("no-such-queue", 1);
+            default -> throw new IllegalStateException("the program fails");
+        }
+    }
+
+    private void insert(Entry entry, Writer writer) {
+        Declared root = entry.declared == null ? null : entry.declared.root();
+        if (writer == Writer.JDBC) {
+            entry.isAutocommitted = beans.jdbc().execute((Connection connection) -> {
+                try (PreparedStatement insert = connection.prepareStatement("insert into spring_row (name) values (?)")) {
+                    insert.setString(1, entry.name);
+                    insert.execute();
+                }
+                return connection.getAutoCommit() && (root == null || !root.hasPushed || root.isSplit);
+            });
+            entry.isJdbc = true;
+            entry.hasRow = true;
+            return;
+        }
+        isSpoilt |= root == null || !root.isReal;
+        Row row = new Row();
+        row.name = entry.name;
+        beans.entities().persist(row);
+        entry.hasRow = true;
+        if (writer == Writer.JPA_WITH_FLUSH) {
+            beans.entities().flush();
+        }
+    }
+
+    private void push(Entry entry, Program.Sender sender, Place place) {
+        try {
+            switch (sender) {
+                case PUSH -> beans.lockstep().push(beans.queue(), entry.name);
+                case PUSH_ALL -> beans.lockstep().pushAll(beans.queue(), List.of(entry.name));
+                default -> beans.lockstep().timer(Timer.schedule(beans.queue(), entry.name, Duration.ofDays(1), entry.name, 1));
+            }
+        } catch (RuntimeException refusal) {
+            checkRefusal(refusal, place);
+            throw refusal;
+        }
+        entry.isPushed = true;
+        if (entry.declared != null) {
+            entry.declared.root().hasPushed = true;
+        }
+    }
+
+    private void checkRefusal(RuntimeException refusal, Place place) {
+        Declared root = place.declared() == null ? null : place.declared().root();
+        if (place.isPlain() && (root == null ? !isSpoilt : !root.isDisturbed && (root.isReal || !isSpoilt))) {
+            books.noteWrongRefusal(refusal);
+        }
+    }
+
+    private void register(Program.Callback callback, Phases phases) {
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void beforeCommit(boolean readOnly) {
+                reach(Phase.BEFORE_COMMIT);
+            }
+
+            @Override
+            public void beforeCompletion() {
+                reach(Phase.BEFORE_COMPLETION);
+            }
+
+            @Override
+            public void afterCommit() {
+                reach(Phase.AFTER_COMMIT);
+            }
+
+            @Override
+            public void afterCompletion(int status) {
+                reach(Phase.AFTER_COMPLETION);
+            }
+
+            private void reach(Phase phase) {
+                if (phase == callback.phase()) {
+                    runIn(phase, callback.body(), phases);
+                }
+            }
+        });
+    }
+
+    /** Only a failure before the commit is passed on, so an exception of a commit always means that nothing is stored. */
+    private void runIn(Phase phase, List<Statement> body, Phases phases) {
+        switch (phase) {
+            case BEFORE_COMMIT -> run(body, phases.before(), phases);
+            case BEFORE_COMPLETION -> runCaught(body, phases.before(), phases);
+            case AFTER_COMMIT -> runCaught(body, phases.afterCommit(), phases);
+            default -> runCaught(body, phases.afterCompletion(), phases);
+        }
+    }
+
+    /** One call of a {@code @Transactional} method. */
+    private final class Call {
+        private final Program.Method method;
+        private final Place outer;
+        private final Phases outerPhases;
+        private Place place;
+        private boolean hasReturned;
+
+        Call(Program.Method method, Place outer, Phases outerPhases) {
+            this.method = method;
+            this.outer = outer;
+            this.outerPhases = outerPhases;
+            this.place = outer;
+        }
+
+        void run() {
+            TransactionTemplate template = new TransactionTemplate(method.hasOtherManager() ? beans.otherManager() : beans.manager());
+            template.setPropagationBehavior(method.propagation().value());
+            template.setReadOnly(method.isReadOnly());
+            try {
+                template.executeWithoutResult(status -> runBody((DefaultTransactionStatus) status));
+            } catch (RuntimeException failure) {
+                if (hasReturned && declares()) {
+                    checkRefusal(failure, place);
+                }
+                fail();
+                throw failure;
+            }
+        }
+
+        private void runBody(DefaultTransactionStatus status) {
+            place = placeIn(status);
+            ProgramRun.this.run(method.body(), place, status.isNewSynchronization() ? ownPhases(status) : outerPhases);
+            if (method.setsRollbackOnly()) {
+                status.setRollbackOnly();
+                fail();
+            }
+            hasReturned = true;
+        }
+
+        private Place placeIn(DefaultTransactionStatus status) {
+            Declared around = outer.declared();
+            if (!status.hasTransaction()) {
+                return status.isNewSynchronization() ? Place.NOWHERE : outer;
+            }
+            if (status.isNewTransaction() && !method.hasOtherManager()) {
+                return new Place(new Declared(null, true, false), false, !method.isReadOnly());
+            }
+            if (around == null) {
+                return outer.isInCallback() ? outer
+                    : new Place(new Declared(null, false, method.hasOtherManager()), false, outer.isPlain());
+            }
+            around.root().isSplit |= status.isNewTransaction() && !around.root().isReal && !around.root().hasPushed;
+            return status.hasSavepoint() ? new Place(new Declared(around, false, false), false, outer.isPlain()) : outer;
+        }
+
+        private Phases ownPhases(DefaultTransactionStatus status) {
+            if (declares() || !status.hasTransaction()) {
+                return Phases.of(place);
+            }
+            // the transaction around this one goes on
+            return new Phases(place, place, new Place(place.declared(), place.isInCallback(), false));
+        }
+
+        private boolean declares() {
+            return place.declared() != null && place.declared() != outer.declared();
+        }
+
+        private void fail() {
+            books.noteFailure(place.declared());
+            if (declares()) {
+                place.declared().hasFailed = true;
+            }
+        }
+    }
+}

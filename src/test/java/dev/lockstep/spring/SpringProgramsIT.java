@@ -1,0 +1,186 @@
+package dev.lockstep.spring;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.lockstep.spring.ProgramRun.Published;
+import dev.lockstep.testing.SqlSession;
+import dev.lockstep.testing.TestDatabase;
+import dev.lockstep.testing.TestQueue;
+import dev.lockstep.testing.Tier;
+import jakarta.persistence.EntityManagerFactory;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.stream.IntStream;
+import javax.sql.DataSource;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.IsolationLevelDataSourceRouter;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.orm.jpa.SharedEntityManagerCreator;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.event.TransactionPhase;
+import org.springframework.transaction.event.TransactionalEventListener;
+
+/** Generated programs obey the rule of {@link ProgramBooks}. {@code -Dprograms.seed} runs one, and {@code -Dprograms.seeds} more. */
+class SpringProgramsIT extends OnSharedServer {
+    @AutoConfigurationPackage(basePackageClasses = Row.class)
+    static class Listeners {
+        final Map<Integer, ProgramRun> waiting = new ConcurrentHashMap<>();
+
+        @LockstepListener(queue = "${queue}", group = "g")
+        void run(int seed) {
+            waiting.remove(seed).runAsListener();
+        }
+
+        @TransactionalEventListener(phase = TransactionPhase.BEFORE_COMMIT)
+        void beforeCommit(Published event) {
+            runIf(TransactionPhase.BEFORE_COMMIT, event);
+        }
+
+        @TransactionalEventListener(phase = TransactionPhase.AFTER_COMMIT)
+        void afterCommit(Published event) {
+            runIf(TransactionPhase.AFTER_COMMIT, event);
+        }
+
+        @TransactionalEventListener(phase = TransactionPhase.AFTER_ROLLBACK)
+        void afterRollback(Published event) {
+            runIf(TransactionPhase.AFTER_ROLLBACK, event);
+        }
+
+        @TransactionalEventListener(phase = TransactionPhase.AFTER_COMPLETION)
+        void afterCompletion(Published event) {
+            runIf(TransactionPhase.AFTER_COMPLETION, event);
+        }
+
+        private static void runIf(TransactionPhase phase, Published event) {
+            if (event.phase() == phase) {
+                event.action().run();
+            }
+        }
+    }
+
+    private final TestDatabase database = TestDatabase.ofTestServer();
+    private final TestQueue jobs = new TestQueue("retryLimit", 0);
+    private final TestQueue messages = new TestQueue();
+    private final Application application = new Application().with("queue", jobs.name());
+
+    @SpringTest
+    void withJdbc() {
+        check(0, true, UnaryOperator.identity());
+    }
+
+    @SpringTest
+    void withJdbcOnARouterWithoutAutocommit() {
+        check(1, false, pool -> {
+            IsolationLevelDataSourceRouter router = new IsolationLevelDataSourceRouter();
+            router.setTargetDataSources(Map.of());
+            router.setDefaultTargetDataSource(pool);
+            router.afterPropertiesSet();
+            return router;
+        });
+    }
+
+    @SpringTest
+    void withJpa() {
+        application.withJpa();
+        check(2, true, UnaryOperator.identity());
+    }
+
+    @SpringTest
+    void withJpaOnLazyConnectionsWithoutAutocommit() {
+        application.withJpa();
+        check(3, false, LazyConnectionDataSourceProxy::new);
+    }
+
+    private void check(int series, boolean autoCommit, UnaryOperator<DataSource> wrapper) {
+        Row.createTable();
+        int count = Integer.getInteger("programs.seeds", Tier.includesRelease() ? 2500 : 400);
+        Integer only = Integer.getInteger("programs.seed");
+        int[] seeds = only != null ? new int[] {only} : IntStream.range(0, count).map(n -> series * 1_000_000 + n).toArray();
+        List<ProgramRun> runs;
+        PrintStream console = System.out;
+        Logger client = Logger.getLogger("dev.lockstep.client");
+        Level level = client.getLevel();
+        if (only == null) {
+            // most programs log a failure
+            client.setLevel(Level.OFF);
+            System.setOut(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
+        }
+        try (ConfigurableApplicationContext context = application.with("spring.datasource.hikari.auto-commit", autoCommit)
+                .initializedBy(starting -> starting.getBeanFactory().addBeanPostProcessor(wrapping(wrapper)))
+                .start(Listeners.class)) {
+            runs = run(context, seeds);
+        } finally {
+            System.setOut(console);
+            client.setLevel(level);
+        }
+        assertRule(runs);
+    }
+
+    private static BeanPostProcessor wrapping(UnaryOperator<DataSource> wrapper) {
+        return new BeanPostProcessor() {
+            @Override
+            public Object postProcessAfterInitialization(Object bean, String name) {
+                return bean instanceof DataSource pool ? wrapper.apply(pool) : bean;
+            }
+        };
+    }
+
+    private List<ProgramRun> run(ConfigurableApplicationContext context, int[] seeds) {
+        EntityManagerFactory jpa = context.getBeanProvider(EntityManagerFactory.class).getIfAvailable();
+        JdbcTransactionManager other = new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:other;DB_CLOSE_DELAY=-1"));
+        context.getBeanFactory().initializeBean(other, "other");
+        ProgramRun.Beans beans = new ProgramRun.Beans(context.getBean(LockstepTemplate.class), context.getBean(JdbcTemplate.class),
+            jpa == null ? null : SharedEntityManagerCreator.createSharedEntityManager(jpa),
+            context.getBean(PlatformTransactionManager.class), other, context, messages.name());
+        List<ProgramRun> runs = IntStream.of(seeds).mapToObj(seed -> new ProgramRun(Program.of(seed, jpa != null), beans)).toList();
+
+        Map<Integer, ProgramRun> waiting = context.getBean(Listeners.class).waiting;
+        runs.stream().filter(run -> run.program.isListener()).forEach(run -> waiting.put(run.program.seed(), run));
+        List.copyOf(waiting.keySet()).forEach(jobs::push);
+        runs.stream().filter(run -> !run.program.isListener()).forEach(ProgramRun::runAsRequest);
+        await().atMost(Duration.ofMinutes(3)).until(() -> waiting.isEmpty() && jobs.depth("g") == 0);
+        return runs;
+    }
+
+    private void assertRule(List<ProgramRun> runs) {
+        SqlSession.awaitMoved(database, messages.name());
+        Set<String> rows = Set.copyOf(Row.names());
+        Set<String> sent = new HashSet<>();
+        messages.drain("g").forEach(message -> assertTrue(sent.add(message), message + " was sent twice"));
+        sent.addAll(database.texts("delete from lockstep.timer where queue_name = ? returning timer_key", messages.name()));
+        Set<String> dead = Set.copyOf(database.texts(
+            "select payload from lockstep.dead_letter d join lockstep.queue q on q.id = d.queue_id where q.name = ?", jobs.name()));
+        assertFalse(runs.size() > 100 && sent.size() < runs.size() / 5, "only " + sent.size() + " messages were stored");
+
+        List<String> broken = new ArrayList<>();
+        for (ProgramRun run : runs) {
+            run.ofListener.hasFailed = dead.contains(Integer.toString(run.program.seed()));
+            List<String> violations = run.books.violations(rows, sent);
+            if (!violations.isEmpty()) {
+                broken.add("-Dprograms.seed=" + run.program.seed() + " " + violations + "\n" + run.program);
+            }
+        }
+        broken.sort(Comparator.comparing(text -> text.lines().count()));
+        assertTrue(broken.isEmpty(), () -> broken.size() + " of " + runs.size() + " programs broke the rule. The shortest:\n\n"
+            + String.join("\n\n", broken.subList(0, Math.min(Integer.getInteger("programs.shown", 5), broken.size()))));
+    }
+}
