@@ -10,9 +10,10 @@
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-client</artifactId></dependency>
     <dependency><groupId>jakarta.jms</groupId><artifactId>jakarta.jms-api</artifactId></dependency>
     <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId><scope>provided</scope></dependency>
-    <!-- the parser of selectors, and its class of strings -->
+    <!-- The parser of selectors, and its class of strings. Spring Boot 4.1 raises the parser to a version that only its new group has.
+         The strings stay in the old group, so that an application's own Artemis does not get them twice. -->
     <dependency>
-      <groupId>org.apache.activemq</groupId><artifactId>artemis-selector</artifactId><version>${version.artemis}</version>
+      <groupId>org.apache.artemis</groupId><artifactId>artemis-selector</artifactId><version>2.50.0</version>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>

@@ -17,6 +17,7 @@ import org.junit.platform.suite.api.Suite;
     "dev.lockstep.spring.SpringDiscoveryIT",
     "dev.lockstep.spring.SpringExamplesIT",
     "dev.lockstep.spring.SpringFallbackIT",
+    "dev.lockstep.spring.SpringFromJmsIT",
     "dev.lockstep.spring.SpringGivenUpIT",
     "dev.lockstep.spring.SpringHibernateIT",
     "dev.lockstep.spring.SpringHintIT",

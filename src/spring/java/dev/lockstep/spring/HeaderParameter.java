@@ -4,6 +4,7 @@ import dev.lockstep.worker.spi.Message;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
@@ -71,7 +72,7 @@ final class HeaderParameter {
     }
 
     private @Nullable Object read(Message message) {
-        String value = message.headers().getOrDefault(name, defaultValue);
+        String value = Optional.ofNullable(message.headers().get(name)).or(() -> JmsMessages.property(message, name)).orElse(defaultValue);
         if (value == null && hasKotlinDefault) {
             return KotlinDefaults.OMITTED;
         }

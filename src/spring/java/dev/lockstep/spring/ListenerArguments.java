@@ -184,10 +184,25 @@ final class ListenerArguments {
 
     private @Nullable Object read(Message message, Type type) {
         try {
-            return type == Json.class ? Json.ofPayload(Json.checked(message.payload())) : payloads.read(message.payload(), type);
+            return read(message.payload(), type);
+        } catch (IllegalArgumentException unreadable) {
+            String text = JmsMessages.text(message).orElseThrow(() -> unreadable);
+            if (type == String.class) {
+                return text;
+            }
+            if (text.equals(message.payload()) || !JmsMessages.isJson(text)) {
+                throw unreadable;
+            }
+            return read(text, type);
+        }
+    }
+
+    private @Nullable Object read(String json, Type type) {
+        try {
+            return type == Json.class ? Json.ofPayload(Json.checked(json)) : payloads.read(json, type);
         } catch (Exception e) {
             throw new IllegalArgumentException("the payload cannot be read as " + type.getTypeName() + ": "
-                + PayloadConverters.describe(e, message.payload()), e);
+                + PayloadConverters.describe(e, json), e);
         }
     }
 }

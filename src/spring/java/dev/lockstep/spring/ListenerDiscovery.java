@@ -26,6 +26,7 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.boot.convert.DurationStyle;
@@ -38,6 +39,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+import org.springframework.transaction.annotation.TransactionManagementConfigurer;
 import org.springframework.transaction.interceptor.DefaultTransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
@@ -226,8 +228,21 @@ record ListenerDiscovery(ApplicationBeans beans, LockstepProperties.Listener def
         definition.setName(name);
         PlatformTransactionManager manager = StringUtils.hasText(asked.getQualifier())
             ? BeanFactoryAnnotationUtils.qualifiedBeanOfType(beans.factory(), PlatformTransactionManager.class, asked.getQualifier())
-            : beans.factory().getBean(PlatformTransactionManager.class);
+            : defaultManager();
         return new SpringTransactor(manager, definition, sql(), interceptors());
+    }
+
+    /** The only or the primary manager, or else the one that {@code @Transactional} uses. */
+    private PlatformTransactionManager defaultManager() {
+        try {
+            return beans.factory().getBean(PlatformTransactionManager.class);
+        } catch (NoSuchBeanDefinitionException noneOrSeveral) {
+            TransactionManagementConfigurer named = beans.factory().getBeanProvider(TransactionManagementConfigurer.class).getIfUnique();
+            if (named != null && named.annotationDrivenTransactionManager() instanceof PlatformTransactionManager manager) {
+                return manager;
+            }
+            throw noneOrSeveral;
+        }
     }
 
     private List<ListenerInterceptor<?>> interceptors() {

@@ -1,6 +1,7 @@
 package dev.lockstep.spring;
 
 import dev.lockstep.client.LockstepClient;
+import dev.lockstep.jms.LockstepConnectionFactory;
 import dev.lockstep.run.LocalPostgres;
 import dev.lockstep.step.Push;
 import dev.lockstep.testing.Maven;
@@ -127,7 +128,7 @@ enum BootVersion {
     private static List<URL> lockstep() throws IOException {
         List<URL> path = new ArrayList<>();
         for (Class<?> type : List.of(BootVersion.class, LockstepTemplate.class, TestedLockstep.class, LockstepClient.class, Push.class,
-                LocalPostgres.class)) {
+                LocalPostgres.class, LockstepConnectionFactory.class)) {
             path.add(type.getProtectionDomain().getCodeSource().getLocation());
         }
         Collections.list(BootVersion.class.getClassLoader().getResources("")).stream().filter(root -> root.getProtocol().equals("file"))

@@ -36,14 +36,15 @@ class SpringExamplesIT extends OnSharedServer {
     @QueueDefinition(name = "confirmations", options = "ordered=false")
     static class ConfirmationMails {
         @Autowired
-        private Mailer mailer;
-        @Autowired
         private LockstepTemplate lockstep;
 
         @EventListener
         void forward(OrderPlaced event) {
             lockstep.push("confirmations", event);
         }
+
+        @Autowired
+        private Mailer mailer;
 
         @LockstepListener(queue = "confirmations", mode = Mode.REGULAR, concurrency = "20")
         void sendConfirmation(OrderPlaced order) {

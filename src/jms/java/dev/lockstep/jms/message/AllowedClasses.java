@@ -10,6 +10,8 @@ import java.io.ObjectStreamClass;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -19,6 +21,8 @@ import org.jspecify.annotations.NullMarked;
 public final class AllowedClasses {
     private static final String OF_THE_JDK =
         "java.lang.*;java.util.*;java.time.*;java.math.*;java.net.URI;java.sql.Date;java.sql.Time;java.sql.Timestamp";
+    private static final String DESTINATIONS = Stream.of("JmsDestination", "JmsQueue", "JmsTopic", "Destinations$Passing*")
+        .map(name -> Destinations.class.getPackageName() + "." + name).collect(Collectors.joining(";"));
     /** A hash table may be longer than its serialized form. */
     private static final int ELEMENTS_PER_BYTE = 16;
 
@@ -26,7 +30,8 @@ public final class AllowedClasses {
 
     /** @param patterns of {@link ObjectInputFilter}, such as {@code com.example.**}, with commas or semicolons between them */
     public AllowedClasses(String patterns) {
-        filter = ObjectInputFilter.Config.createFilter("maxdepth=100;" + patterns.replaceAll("[,\\s]+", ";") + ";" + OF_THE_JDK + ";!*");
+        filter = ObjectInputFilter.Config.createFilter(
+            "maxdepth=100;" + DESTINATIONS + ";" + patterns.replaceAll("[,\\s]+", ";") + ";" + OF_THE_JDK + ";!*");
     }
 
     /** @param isOwn whether this program has serialized the bytes itself */

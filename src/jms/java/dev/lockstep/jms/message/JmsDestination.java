@@ -3,6 +3,9 @@ package dev.lockstep.jms.message;
 import jakarta.jms.Destination;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.Topic;
+import java.io.IOException;
+import java.io.InvalidObjectException;
+import java.io.ObjectInputStream;
 import java.io.Serializable;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
@@ -51,6 +54,16 @@ public abstract class JmsDestination implements Destination, Serializable {
             throw new InvalidDestinationException("the queue '" + value + "' has a name that is kept for topics");
         }
         return value;
+    }
+
+    /** Any sender can put a destination into an {@code ObjectMessage}. */
+    private void readObject(ObjectInputStream in) throws IOException, ClassNotFoundException {
+        in.defaultReadObject();
+        try {
+            name = "".equals(name) ? name : checked(name);
+        } catch (InvalidDestinationException e) {
+            throw new InvalidObjectException("a destination has an invalid name");
+        }
     }
 
     /** The name in Lockstep. */

@@ -77,7 +77,8 @@ public final class MessageMapping {
     }
 
     /** Sets the fields of the message that a send sets, and returns its push. */
-    public static Push push(Message message, JmsDestination to, Sending how) throws JMSException {
+    public static Push push(Message message, JmsDestination to, Sending asked) throws JMSException {
+        Sending how = ClassicScheduling.applyTo(asked, message);
         long now = System.currentTimeMillis();
         long life = Math.min(how.timeToLive(), Ack.MAX_DELAY.toMillis());
         message.setJMSMessageID("ID:" + UUID.randomUUID());
@@ -133,7 +134,8 @@ public final class MessageMapping {
                 throw new MessageFormatException("the property " + name + " is not supported; use " + OF_ARTEMIS.get(name));
             }
             // on a message of Artemis, its own properties tell of what it has done already
-            if (name.equals(DELIVERY_COUNT) || !(message instanceof JmsMessage) && name.matches("__?AMQ_.*")) {
+            if (name.equals(DELIVERY_COUNT) || name.equals(ClassicScheduling.DELAY)
+                    || !(message instanceof JmsMessage) && name.matches("__?AMQ_.*")) {
                 continue;
             }
             Object value = Conversions.ofProperty(message.getObjectProperty(name));

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.lockstep.jms.adapter.BeanOptions;
 import dev.lockstep.jms.message.MessageMapping.Sending;
 import dev.lockstep.queues.Head;
+import dev.lockstep.step.Ack;
 import dev.lockstep.step.Push;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.DeliveryMode;
@@ -23,12 +24,17 @@ import jakarta.jms.ObjectMessage;
 import jakarta.jms.StreamMessage;
 import java.io.Serializable;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 
 class MessageMappingTest {
@@ -141,6 +147,57 @@ class MessageMappingTest {
         assertThrows(MessageFormatException.class, () -> push(scheduled));
         assertThrows(IllegalArgumentException.class, () -> new BeanOptions().setSubscriptionDurability("true"));
         assertThrows(IllegalArgumentException.class, () -> new BeanOptions().setMessageSelector("a ="));
+    }
+
+    @Test
+    void alwaysAllowsItsOwnDestinations() throws Exception {
+        ArrayList<JmsDestination> destinations = new ArrayList<>(List.of(Destinations.queue("replies"), Destinations.topic("news"),
+            Destinations.temporary(false, temporary -> { }), Destinations.temporary(true, temporary -> { })));
+        JmsObjectMessage message = new JmsObjectMessage(new AllowedClasses(""));
+        message.setObject(destinations);
+        assertEquals(destinations, sent(message, "!dev.**").getObject());
+
+        message.setObject(Destinations.queue("topic-x"));
+        Push push = push(message);
+        String forged = new String(Base64.getDecoder().decode(push.payload().tree().asText()), StandardCharsets.ISO_8859_1)
+            .replace("topic-x", "topic.x");
+        String payload = '"' + Base64.getEncoder().encodeToString(forged.getBytes(StandardCharsets.ISO_8859_1)) + '"';
+        assertThrows(MessageFormatException.class,
+            ((JmsObjectMessage) MessageMapping.message(head(push), payload, 1, new AllowedClasses("")))::getObject);
+    }
+
+    @Test
+    void takesTheDelayOfActiveMqClassic() throws Exception {
+        Map<Object, Long> delays = Map.of(5000L, 5000L, 5001, 5001L, "5002", 5002L, -1, 0L, "soon", 0L,
+            Long.MAX_VALUE, Ack.MAX_DELAY.toMillis());
+        for (Map.Entry<Object, Long> delay : delays.entrySet()) {
+            Message message = new JmsTextMessage("text");
+            message.setObjectProperty("AMQ_SCHEDULED_DELAY", delay.getKey());
+            assertEquals(delay.getValue(), push(message).delay().toMillis());
+            assertEquals(Duration.ZERO, push(sent(message, "")).delay(), "forwarded");
+        }
+        Message brief = new JmsTextMessage("text");
+        brief.setLongProperty("AMQ_SCHEDULED_DELAY", 5000);
+        assertEquals(Duration.ofSeconds(6),
+            MessageMapping.push(brief, Destinations.queue("q"), Sending.USUAL.with(DeliveryMode.PERSISTENT, 4, 1000)).ttl());
+    }
+
+    @Test
+    void warnsOnceOfTheRepetitionsOfActiveMqClassic() throws Exception {
+        List<String> warnings = new ArrayList<>();
+        Logger log = Logger.getLogger("dev.lockstep.jms");
+        log.setFilter(line -> !warnings.add(line.getMessage()));
+        try {
+            Message message = new JmsTextMessage("text");
+            push(message);
+            assertEquals(List.of(), warnings);
+            message.setStringProperty("AMQ_SCHEDULED_CRON", "0 * * * *");
+            push(message);
+            assertEquals("0 * * * *", sent(message, "").getStringProperty("AMQ_SCHEDULED_CRON"));
+            assertTrue(warnings.size() == 1 && warnings.get(0).contains("AMQ_SCHEDULED_CRON"), warnings.toString());
+        } finally {
+            log.setFilter(null);
+        }
     }
 
     @Test
