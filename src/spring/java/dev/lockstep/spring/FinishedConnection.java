@@ -73,7 +73,7 @@ final class FinishedConnection extends ConnectionHolder {
     /** The running method that has declared a transaction. The finished transaction has no synchronizations left, so any are its. */
     Optional<JoinedMethod> method() {
         if (running().isEmpty() && TransactionSynchronizationManager.isSynchronizationActive()) {
-            method = new JoinedMethod(database, original).register();
+            method = nextMethod().register();
         }
         return running();
     }
@@ -82,9 +82,13 @@ final class FinishedConnection extends ConnectionHolder {
         return Optional.ofNullable(method).filter(one -> !one.hasEnded());
     }
 
+    private JoinedMethod nextMethod() {
+        return new JoinedMethod(database, original, method != null && method.hasSeenPush());
+    }
+
     void beginNested(TransactionExecution savepoint) {
         if (method().isEmpty()) {
-            method = new JoinedMethod(database, original);
+            method = nextMethod();
             nested = savepoint;
         }
     }

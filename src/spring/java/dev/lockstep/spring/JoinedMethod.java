@@ -37,6 +37,7 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
 
     private final DataSource database;
     private final ConnectionHolder holder;
+    private final boolean followsPush;
     private Start start = Start.UNUSED;
     private boolean hasAutocommitted;
     private boolean hasPushed;
@@ -45,7 +46,9 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
     private boolean hasEnded;
     private Runnable whenCommitted = () -> { };
 
-    JoinedMethod(DataSource database, ConnectionHolder holder) {
+    /** @param followsPush whether an earlier method has pushed, which may be one that this method has called */
+    JoinedMethod(DataSource database, ConnectionHolder holder, boolean followsPush) {
+        this.followsPush = followsPush;
         this.database = database;
         this.holder = holder;
     }
@@ -57,6 +60,10 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
 
     boolean hasEnded() {
         return hasEnded;
+    }
+
+    boolean hasSeenPush() {
+        return hasPushed || followsPush;
     }
 
     boolean isRollbackOnly() {
@@ -100,6 +107,8 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
         }
         hasPushed = true;
         if (start == Start.AUTOCOMMIT) {
+            // what has failed so far is stored, and a refusal would only leave it without its message
+            isRollbackOnly = false;
             try {
                 holder.getConnection().setAutoCommit(false);
             } catch (SQLException e) {
@@ -125,12 +134,12 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
             return;
         }
         if (isRollbackOnly || ConnectionState.isAborted(holder.getConnection())) {
-            throw new InvalidDataAccessApiUsageException("nothing was committed: a statement or a @Transactional method has failed, and"
-                + " its exception was caught. Rethrow it, or use REQUIRES_NEW for the part that may fail");
+            throw new InvalidDataAccessApiUsageException("the method was rolled back: a statement or a @Transactional method has failed,"
+                + " and its exception was caught. Rethrow it, or use REQUIRES_NEW for the part that may fail");
         }
         if (JpaSession.hasLostChanges(database)) {
-            throw new InvalidDataAccessApiUsageException("nothing was committed: Spring will never write the JPA changes of this method,"
-                + " because it has joined a transaction that has finished." + REMEDY);
+            throw new InvalidDataAccessApiUsageException("the method was rolled back: it has joined a finished transaction, which cannot"
+                + " write the JPA changes that it or an event listener has made." + REMEDY);
         }
     }
 
@@ -172,14 +181,19 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
         if (hasPushed) {
             end("commit", Connection::commit);
             whenCommitted.run();
+        } else if (followsPush && !isRollbackOnly && hasOwnTransaction()) {
+            end("commit", Connection::commit);
         }
     }
 
     /** A method that has only written rows is undone too, or the next push would commit them. */
     void rollBack() {
         hasEnded = true;
-        if (!hasPushed && !(isRollbackOnly && (start == Start.EMPTY || start == Start.SAVEPOINT))) {
+        if (!hasPushed && !(isRollbackOnly && hasOwnTransaction())) {
             return;
+        }
+        if (hasPushed) {
+            JpaSession.dropLostChanges(database);
         }
         end("rollback", connection -> {
             if (start != Start.SAVEPOINT) {
@@ -197,6 +211,10 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
             LOG.warn("A method that an event listener calls has failed, and its pushes are undone. Its SQL before the first push stays,"
                 + " because that ran with autocommit." + REMEDY);
         }
+    }
+
+    private boolean hasOwnTransaction() {
+        return start == Start.EMPTY || start == Start.SAVEPOINT;
     }
 
     private interface Ending {

@@ -40,7 +40,7 @@ final class LatePushes implements TransactionSynchronization {
 
     static void warnOfLostEntities(DataSource database) {
         if (JpaSession.hasLostChanges(database)) {
-            LOG.warn("An event listener or a callback has pushed after its transaction, and holds JPA changes that Spring will never write."
+            LOG.warn("An event listener or a callback has pushed after its transaction, and holds JPA changes that it cannot write."
                 + " The message is stored without them. Use @Transactional(propagation = REQUIRES_NEW)");
         }
     }

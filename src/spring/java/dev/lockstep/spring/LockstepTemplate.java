@@ -146,7 +146,7 @@ public class LockstepTemplate {
         if (recorded != null ? recorded.lacksTransaction() : sql().context() instanceof PushContext.None) {
             throw new IllegalTransactionStateException("a push or a timer for " + queue + " needs an open transaction on Lockstep's data"
                 + " source. Call it in a @Transactional method, through its bean, and with REQUIRES_NEW in a transactional event"
-                + " listener; or use LockstepClient.apply, which goes over HTTP");
+                + " listener or after a commit; or use LockstepClient.apply, which goes over HTTP");
         }
     }
 

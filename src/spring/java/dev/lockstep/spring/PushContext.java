@@ -24,7 +24,7 @@ sealed interface PushContext {
     record Unwatched() implements PushContext {
     }
 
-    /** The transaction has finished, and the code has declared no other, so the push commits by itself. */
+    /** An event listener of a finished transaction has declared no other, so its push commits by itself. */
     record Alone(ThreadTransactions.Watch transaction) implements PushContext {
     }
 
@@ -48,16 +48,13 @@ sealed interface PushContext {
             return new None();
         }
         return ThreadTransactions.owning(holder)
-            .map(transaction -> transaction.hasCommitted() ? inCallback(database, transaction) : new Managed(transaction))
+            .<PushContext>map(transaction -> transaction.hasCommitted() && hasAutocommit(database) ? new None() : new Managed(transaction))
             .orElseGet(() -> isOfAManager(database, holder) ? new Unwatched() : new None());
     }
 
-    /** JPA switches the pool's autocommit on again before the callbacks. */
-    private static PushContext inCallback(DataSource database, ThreadTransactions.Watch transaction) {
-        if (!Boolean.TRUE.equals(new JdbcTemplate(database).execute(Connection::getAutoCommit))) {
-            return new Managed(transaction);
-        }
-        return transaction.isReadOnly() || JpaSession.hasLostChanges(database) ? new None() : new Alone(transaction);
+    /** JPA switches the pool's autocommit on again before the callbacks, so their SQL and their pushes cannot commit together. */
+    private static boolean hasAutocommit(DataSource database) {
+        return Boolean.TRUE.equals(new JdbcTemplate(database).execute(Connection::getAutoCommit));
     }
 
     /** False for a connection that a {@code JdbcTemplate} has merely bound to the transaction of another data source. */

@@ -23,9 +23,10 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Runs a {@link Program} in an application, and keeps its books. It learns where a statement runs from Spring, not from Lockstep. */
 final class ProgramRun {
-    /** The {@code entities} are null without JPA. */
+    /** The {@code entities} are null without JPA. With autocommit, a push in an {@code afterCommit} callback is refused. */
     record Beans(LockstepTemplate lockstep, JdbcTemplate jdbc, EntityManager entities, PlatformTransactionManager manager,
-                 PlatformTransactionManager otherManager, ApplicationEventPublisher events, String queue) {
+                 PlatformTransactionManager otherManager, ApplicationEventPublisher events, String queue,
+                 boolean hasAutocommitInCallbacks) {
     }
 
     /** The application's listener for the phase runs the action. */
@@ -172,7 +173,8 @@ final class ProgramRun {
 
     private void checkRefusal(RuntimeException refusal, Place place) {
         Declared root = place.declared() == null ? null : place.declared().root();
-        if (place.isPlain() && (root == null ? !isSpoilt : !root.isDisturbed && (root.isReal || !isSpoilt))) {
+        if (place.isPlain() && !(place.isInCallback() && beans.hasAutocommitInCallbacks())
+                && (root == null ? !isSpoilt : !root.isDisturbed && (root.isReal || !isSpoilt))) {
             books.noteWrongRefusal(refusal);
         }
     }

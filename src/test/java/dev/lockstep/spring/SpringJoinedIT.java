@@ -12,15 +12,18 @@ import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.PersistenceContext;
 import java.sql.Connection;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.function.Executable;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.TransactionStatus;
@@ -57,21 +60,25 @@ class SpringJoinedIT extends OnSharedServer {
     @SpringTest
     void withJdbcWithoutAutocommit() {
         check(withPool(false).start(Events.class, Service.class), this::aFailureUndoesTheMethod,
-            this::aSuccessCommitsTheMethod, this::theListenersSqlIsKept, this::aBoundConnectionIsNoTransaction);
+            this::aSuccessCommitsTheMethod, this::theListenersSqlIsKept, this::aBoundConnectionIsNoTransaction,
+            this::aRowFollowsThePushOfAnotherManager);
     }
 
     @SpringTest
     void withJpa() {
         Application application = withPool(true).withJpa().with("spring.datasource.hikari.auto-commit", true);
+        TestDatabase.ofTestServer().execute("create table if not exists spring_note (id uuid, name text, text text)");
         check(application.start(Events.class, Service.class, Entities.class),
             this::anEntityIsRefused, this::aListenersEntityIsReported, this::aSuccessCommitsTheMethod, this::autocommittedSqlIsReported,
-            this::anEarlierRollbackDoesNotCount, this::aMethodIsRefusedAfterAReadOnlyTransaction, this::aCallbackPushesUnlessItHasAnEntity,
-            this::aFailureBeforeTheCommitStoresNothing);
+            this::anEarlierRollbackDoesNotCount, this::aMethodIsRefusedAfterAReadOnlyTransaction, this::aCallbackIsRefusedWithAutocommit,
+            this::aFailureBeforeTheCommitStoresNothing, this::anAttributeWithoutEqualsIsNoChange,
+            this::aLaterTransactionDoesNotWriteARefusedEntity, this::aFailureThatIsStoredAlreadyCostsNoMessage);
     }
 
     @SpringTest
     void aJoinedMethodIsRecorded() {
-        try (ConfigurableApplicationContext started = new Application().with("lockstep.enabled", false).start(Events.class, Service.class)) {
+        Application application = new Application().with("lockstep.enabled", false);
+        try (ConfigurableApplicationContext started = application.start(Events.class, Service.class)) {
             context = started;
             LockstepTemplate lockstep = context.getBean(LockstepTemplate.class);
             assertNull(inListener(() -> inMethod(() -> lockstep.push("mails", "kept"))));
@@ -153,7 +160,7 @@ class SpringJoinedIT extends OnSharedServer {
     }
 
     private void aCaughtFailureIsReported() {
-        assertSays("nothing was committed", inListener(() -> inMethod(() -> {
+        assertSays("was rolled back", inListener(() -> inMethod(() -> {
             push("job");
             assertThrows(IllegalStateException.class, this::transferAndFail);
         })));
@@ -187,13 +194,57 @@ class SpringJoinedIT extends OnSharedServer {
         assertStored(List.of(), List.of());
     }
 
-    private void aCallbackPushesUnlessItHasAnEntity() {
-        inCallback(() -> push("job"));
-        assertSays("REQUIRES_NEW", assertThrows(IllegalTransactionStateException.class, () -> inCallback(() -> {
+    private void aCallbackIsRefusedWithAutocommit() {
+        assertSays("REQUIRES_NEW", assertThrows(IllegalTransactionStateException.class, () -> inCallback(() -> inMethod(() -> {
+            push("job");
             persist("order");
-            push("job without its order");
+        }))));
+        assertStored(List.of(), List.of());
+    }
+
+    private void anAttributeWithoutEqualsIsNoChange() {
+        Map<String, Consumer<Note>> listeners = Map.of("reads", note -> { }, "renames", note -> note.name = "another",
+            "edits", note -> note.text.content = "another");
+        listeners.forEach((name, listener) -> inMethod(() -> {
+            Note note = new Note();
+            context.getBean(Entities.class).entities.persist(note);
+            context.publishEvent(new Later(() -> inMethod(() -> {
+                listener.accept(note);
+                push(name);
+            })));
+        }));
+        assertEquals(2, context.getBean(Events.class).failures.size());
+        assertStored(List.of(), List.of("reads"));
+    }
+
+    /** As in a web request, with {@code spring.jpa.open-in-view}. */
+    private void aLaterTransactionDoesNotWriteARefusedEntity() {
+        EntityManagerFactory factory = context.getBean(EntityManagerFactory.class);
+        try (EntityManager ofRequest = factory.createEntityManager()) {
+            TransactionSynchronizationManager.bindResource(factory, new EntityManagerHolder(ofRequest));
+            anEntityIsRefused();
+            inMethod(() -> persist("later"));
+        } finally {
+            TransactionSynchronizationManager.unbindResource(factory);
+        }
+        assertStored(List.of("later"), List.of());
+    }
+
+    private void aFailureThatIsStoredAlreadyCostsNoMessage() {
+        assertNull(inListener(() -> inMethod(() -> {
+            insert("order");
+            assertThrows(IllegalStateException.class, () -> inMethod(SpringJoinedIT::fail));
+            push("job");
         })));
-        assertStored(List.of(), List.of("job"));
+        assertStored(List.of("order"), List.of("job"));
+    }
+
+    private void aRowFollowsThePushOfAnotherManager() {
+        assertNull(inListener(() -> inMethod(() -> {
+            inOtherTransaction(status -> push("job"));
+            insert("order");
+        })));
+        assertStored(List.of("order"), List.of("job"));
     }
 
     /** Spring does not roll back after this kind of exception. */

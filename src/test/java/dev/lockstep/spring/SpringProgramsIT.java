@@ -127,7 +127,7 @@ class SpringProgramsIT extends OnSharedServer {
         try (ConfigurableApplicationContext context = application.with("spring.datasource.hikari.auto-commit", autoCommit)
                 .initializedBy(starting -> starting.getBeanFactory().addBeanPostProcessor(wrapping(wrapper)))
                 .start(Listeners.class)) {
-            runs = run(context, seeds);
+            runs = run(context, seeds, autoCommit);
         } finally {
             System.setOut(console);
             client.setLevel(level);
@@ -144,13 +144,13 @@ class SpringProgramsIT extends OnSharedServer {
         };
     }
 
-    private List<ProgramRun> run(ConfigurableApplicationContext context, int[] seeds) {
+    private List<ProgramRun> run(ConfigurableApplicationContext context, int[] seeds, boolean autoCommit) {
         EntityManagerFactory jpa = context.getBeanProvider(EntityManagerFactory.class).getIfAvailable();
         JdbcTransactionManager other = new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:other;DB_CLOSE_DELAY=-1"));
         context.getBeanFactory().initializeBean(other, "other");
         ProgramRun.Beans beans = new ProgramRun.Beans(context.getBean(LockstepTemplate.class), context.getBean(JdbcTemplate.class),
             jpa == null ? null : SharedEntityManagerCreator.createSharedEntityManager(jpa),
-            context.getBean(PlatformTransactionManager.class), other, context, messages.name());
+            context.getBean(PlatformTransactionManager.class), other, context, messages.name(), jpa != null && autoCommit);
         List<ProgramRun> runs = IntStream.of(seeds).mapToObj(seed -> new ProgramRun(Program.of(seed, jpa != null), beans)).toList();
 
         Map<Integer, ProgramRun> waiting = context.getBean(Listeners.class).waiting;
