@@ -15,7 +15,7 @@ record MdbScenario(String name) implements Scenario {
      * sides have pools that are large enough.
      */
     private static final String SETUP = """
-        xa-data-source add --name=xa --jndi-name=java:/jdbc/xa --driver-name=lockstep-postgresql --max-pool-size=32 --use-ccm=false \
+        xa-data-source add --name=xa --jndi-name=java:/jdbc/xa --driver-name=lockstep-postgresql --max-pool-size=32 --use-ccm=true \
         --xa-datasource-class=org.postgresql.xa.PGXADataSource --user-name=postgres --password=%s \
         --xa-datasource-properties=ServerName=localhost,PortNumber=%d,DatabaseName=postgres
         /subsystem=ejb3/strict-max-bean-instance-pool=mdb-strict-max-pool:undefine-attribute(name=derive-size)

@@ -3,7 +3,6 @@ package dev.lockstep.worker;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.inject.Inject;
 import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.HeuristicRollbackException;
 import jakarta.transaction.NotSupportedException;
@@ -11,10 +10,11 @@ import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.SystemException;
+import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
-import jakarta.transaction.UserTransaction;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.naming.InitialContext;
@@ -34,23 +34,38 @@ public class WorkerTransactionService {
     private static final int GRACE_SECONDS = 2;
     private static final System.Logger LOG = System.getLogger(WorkerTransactionService.class.getName());
 
-    @Inject
-    private UserTransaction transaction;
+    /**
+     * Not the UserTransaction: on WildFly, that enlists each connection that this thread has ever opened and not closed itself, even one
+     * that is destroyed, or serves another transaction by now.
+     */
+    private TransactionManager transaction;
     @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
     private TransactionSynchronizationRegistry registry;
     /** Reads WildFly's transaction timeout, for which JTA has no method. Null on other servers. */
     private @Nullable Method defaultTimeout;
 
     @PostConstruct
-    @SuppressWarnings("BanJNDI")
-    void findDefaultTimeout() {
+    void start() {
+        transaction = findManager();
         try {
-            ClassLoader server = InitialContext.doLookup("java:jboss/TransactionManager").getClass().getClassLoader();
+            ClassLoader server = transaction.getClass().getClassLoader();
             defaultTimeout = Class.forName("org.wildfly.transaction.client.ContextTransactionManager", true, server)
                 .getMethod("getGlobalDefaultTransactionTimeout");
-        } catch (NamingException | ReflectiveOperationException e) {
+        } catch (ReflectiveOperationException e) {
             LOG.log(System.Logger.Level.DEBUG, "this server does not tell its transaction timeout", e);
         }
+    }
+
+    @SuppressWarnings("BanJNDI") // the names are constants
+    private static TransactionManager findManager() {
+        for (String name : List.of("java:jboss/TransactionManager", "java:appserver/TransactionManager")) {
+            try {
+                return InitialContext.doLookup(name);
+            } catch (NamingException e) {
+                LOG.log(System.Logger.Level.DEBUG, "this server has no " + name, e);
+            }
+        }
+        throw new IllegalStateException("handlers need the transaction manager of WildFly or Payara");
     }
 
     /** The timeout that applies if a handler has set this one, where zero stands for the server's. Zero if that is unknown. */

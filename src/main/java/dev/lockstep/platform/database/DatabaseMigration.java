@@ -44,6 +44,8 @@ public class DatabaseMigration {
     private PayloadCipher cipher;
     @Inject
     private UnopenedData unopened;
+    @Inject
+    private EnlistmentCheck enlistment;
     @Resource(lookup = "java:comp/env/jdbc/lockstep")
     private DataSource database;
     private final PayaraPoolLog poolLog = new PayaraPoolLog();
@@ -67,6 +69,7 @@ public class DatabaseMigration {
         Cell.all().forEach(cell -> cell.run(() -> migrate(cell, limit, hasSeveralKeys)));
         isolation.detectPooler(database);
         SessionDefaults.warnIfMissing(database, settings.number(Setting.STATEMENT_TIMEOUT_MS));
+        enlistment.warnIfMissing(database);
     }
 
     private void migrate(Cell cell, Duration limit, boolean hasSeveralKeys) {
