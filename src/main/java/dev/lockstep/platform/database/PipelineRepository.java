@@ -33,6 +33,8 @@ public abstract class PipelineRepository {
     private MoveGuard guard;
     @Inject
     private IsolationLevel isolation;
+    @Inject
+    private BorrowedConnections borrowed;
     @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
     private TransactionSynchronizationRegistry transaction;
 
@@ -131,7 +133,10 @@ public abstract class PipelineRepository {
             pipeline.startWith(limit);
         }
         try {
-            unguarded.unwrap(Session.class).doWork(connection -> pipeline.runOn(connection, schema, planner));
+            unguarded.unwrap(Session.class).doWork(connection -> {
+                borrowed.refuseIfBorrowed();
+                pipeline.runOn(connection, schema, planner);
+            });
         } catch (DatabaseException e) {
             FullDisk.note(e);
             throw e;
