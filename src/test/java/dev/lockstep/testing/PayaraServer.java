@@ -17,6 +17,7 @@ public final class PayaraServer {
     private static final List<String> OTHER_PORTS = List.of("http.ssl.port", "orb.listener.port", "orb.ssl.port", "orb.mutualauth.port",
         "domain.jmxPort", "jms.port", "osgi.shell.telnet.port", "java.debugger.port");
     private static boolean started;
+    private static boolean hasJms;
 
     private final Path home = Path.of(System.getProperty("test.payara.home"));
     private final Path domains = Path.of(System.getProperty("test.build.directory"), "domains");
@@ -76,10 +77,13 @@ public final class PayaraServer {
         }
     }
 
-    /** Makes Lockstep the default provider of Jakarta Messaging. */
+    /** Makes Lockstep the default provider of Jakarta Messaging, unless an earlier test has. An update would need a restart. */
     public void installJms() {
-        Programs.assertSucceeds("env", "JAVA_TOOL_OPTIONS=" + ShortRun.LINE, scripts.resolve("install-jms"), home, "--default", "--port",
-            System.getProperty("test.management.port"));
+        if (!hasJms) {
+            Programs.assertSucceeds("env", "JAVA_TOOL_OPTIONS=" + ShortRun.LINE, scripts.resolve("install-jms"), home, "--default",
+                "--port", System.getProperty("test.management.port"));
+            hasJms = true;
+        }
     }
 
     /** Gives Lockstep's pool one more JNDI name. */

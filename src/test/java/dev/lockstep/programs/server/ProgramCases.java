@@ -1,0 +1,81 @@
+package dev.lockstep.programs.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.lockstep.programs.server.app.Entry;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** On each server, the rows and messages of a transaction are all stored, or none. */
+interface ProgramCases {
+    long FIRST_SEED = Long.getLong("programs.seed", 0);
+    int SAMPLE = ProgramsArchive.ON_PAYARA ? 40 : 150;
+    String EARLY_CONNECTION = "connection { user_transaction { twins { held apply } throw } }";
+
+    Application application();
+
+    @Test
+    default void aSampleOfGeneratedProgramsObeysTheRule() {
+        application().assertObey(Generator.programs(FIRST_SEED, SAMPLE));
+    }
+
+    @Test
+    @Tag("release")
+    default void theOtherGeneratedProgramsObeyTheRule() {
+        application().assertObey(Generator.programs(FIRST_SEED + SAMPLE, Integer.getInteger("programs.count", 1000) - SAMPLE));
+    }
+
+    @Test
+    default void aConnectionThatIsOpenBeforeBeginRollsBack() {
+        application().assertObey(List.of(Program.of(Entry.SERVLET, EARLY_CONNECTION), Program.of(Entry.REGULAR_HANDLER, EARLY_CONNECTION),
+            Program.of(Entry.MESSAGE_DRIVEN_BEAN, "ejb_bean_managed { " + EARLY_CONNECTION + " }"),
+            Program.of(Entry.SERVLET, """
+                connection {
+                    user_transaction { twins { held jms } }
+                    try { user_transaction { twins { held apply_at_commit } throw } }
+                    twins { held apply }
+                }""")));
+    }
+
+    @Test
+    default void aTransactionInsideASuspendedOneHasItsOwnOutcome() {
+        application().assertObey(Stream.of("jdbc", "hibernate flush").flatMap(row -> Stream.of(
+            "required { twins { %s apply } not_supported { user_transaction { twins { jdbc apply } } } throw }".formatted(row),
+            "required { twins { %s apply } try { not_supported { user_transaction { twins { jdbc apply } throw } } } }".formatted(row)))
+            .map(text -> Program.of(Entry.SERVLET, text)).toList());
+    }
+
+    @Test
+    default void aLeakedConnectionIsKeptFromLaterCalls() {
+        application().assertObey(List.of(Program.of(Entry.REGULAR_HANDLER, "leak leak"), Program.of(Entry.HANDLER, "leak"),
+            Program.of(Entry.MESSAGE_DRIVEN_BEAN, "leak throw")));
+        assertConsumersGoOn();
+        application().closeLeaked();
+        assertConsumersGoOn();
+    }
+
+    /** On WildFly, another thread ends the transaction, and closes the connection of EclipseLink. */
+    @Test
+    default void aTimeoutStoresNothingAndSparesLaterCalls() {
+        application().assertObey(Stream.of("hibernate", "eclipselink").flatMap(provider -> Stream.of(
+            Program.of(Entry.BRIEF_HANDLER, "twins { " + provider + " flush apply } hang"),
+            Program.of(Entry.REGULAR_HANDLER, "brief_transaction { twins { " + provider + " flush apply } hang }"))).toList());
+        assertConsumersGoOn();
+    }
+
+    default void assertConsumersGoOn() {
+        application().assertObey(Stream.of("twins { jdbc apply }", "twins { hibernate jms } throw", "twins { eclipselink apply_at_commit }")
+            .flatMap(text -> Stream.of(Program.of(Entry.HANDLER, text), Program.of(Entry.MESSAGE_DRIVEN_BEAN, text),
+                Program.of(Entry.REGULAR_HANDLER, "user_transaction { " + text + " }"))).toList());
+    }
+
+    default Outcome inServlet(String text) {
+        return application().run(List.of(Program.of(Entry.SERVLET, text))).get(0);
+    }
+
+    default void assertStored(List<Integer> rows, List<Integer> messages, Outcome outcome) {
+        assertEquals(List.of(rows, messages), List.of(outcome.rows(), outcome.messages()), outcome::toString);
+    }
+}

@@ -1,0 +1,216 @@
+package dev.lockstep.programs.server.app;
+
+import dev.lockstep.programs.server.app.Books.Transaction;
+import dev.lockstep.step.Push;
+import dev.lockstep.step.Step;
+import dev.lockstep.step.Timer;
+import dev.lockstep.worker.spi.HandlerContext;
+import jakarta.jms.JMSContext;
+import jakarta.persistence.EntityManager;
+import jakarta.transaction.Status;
+import jakarta.transaction.UserTransaction;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+
+/**
+ * Runs one program, and keeps its {@link Books}. Only a {@link Planned} failure leaves a statement. Any other is noted, and the program
+ * goes on, as code does that swallows an exception.
+ */
+final class Interpreter {
+    static final Queue<Connection> LEAKED = new ConcurrentLinkedQueue<>();
+
+    private final Container container;
+    private final Entry entry;
+    private final Books books;
+    private final HandlerContext context;
+    private EntityManager lastProvider;
+
+    private interface Call {
+        void around(Runnable body) throws Exception;
+    }
+
+    /** @param context null unless a handler runs the program */
+    Interpreter(Container container, Entry entry, Books books, HandlerContext context) {
+        this.container = container;
+        this.entry = entry;
+        this.books = books;
+        this.context = context;
+    }
+
+    void run(List<Statement> program) {
+        Transaction transaction = entry.hasTransaction() ? books.begin() : books.none();
+        if (entry == Entry.BRIEF_HANDLER) {
+            transaction.doom();
+        }
+        call(Word.TRY, program, transaction, null, Runnable::run);
+    }
+
+    private void run(List<Statement> statements, Transaction transaction, Connection held) {
+        for (Statement statement : statements) {
+            try {
+                run(statement.word(), statement.body(), transaction, held);
+            } catch (Planned planned) {
+                throw planned;
+            } catch (Exception e) {
+                books.failed(transaction, statement.word(), e);
+            }
+        }
+    }
+
+    private void run(Word word, List<Statement> body, Transaction current, Connection held) throws Exception {
+        switch (word) {
+            case USER_TRANSACTION -> call(word, body, books.begin(), held, code -> inUserTransaction(0, code));
+            case BRIEF_TRANSACTION -> {
+                Transaction brief = books.begin();
+                brief.doom();
+                call(word, body, brief, held, code -> inUserTransaction(1, code));
+            }
+            case EJB_REQUIRED -> call(word, body, required(current), held, container.containerManaged::required);
+            case EJB_REQUIRES_NEW -> call(word, body, books.begin(), held, container.containerManaged::requiresNew);
+            case EJB_NOT_SUPPORTED -> call(word, body, books.none(), held, container.containerManaged::notSupported);
+            case EJB_BEAN_MANAGED -> call(word, body, books.none(), held, container.beanManaged::run);
+            case REQUIRED -> call(word, body, required(current), held, container.intercepted.get()::required);
+            case REQUIRES_NEW -> call(word, body, books.begin(), held, container.intercepted.get()::requiresNew);
+            case NOT_SUPPORTED -> call(word, body, books.none(), held, container.intercepted.get()::notSupported);
+            case IN_PROGRESS -> container.events.fire(new Boundaries.InProgress(() -> run(body, current, held)));
+            case BEFORE_COMPLETION -> fire(Boundaries.BeforeCompletion::new, body, current);
+            case AFTER_SUCCESS -> fire(Boundaries.AfterSuccess::new, body, books.none());
+            case AFTER_FAILURE -> fire(Boundaries.AfterFailure::new, body, books.none());
+            case CONNECTION -> {
+                try (Connection connection = container.database.getConnection()) {
+                    run(body, current, connection);
+                }
+            }
+            case TRY -> runQuietly(body, current, held);
+            case TWINS -> {
+                String id = books.write(current);
+                for (Statement twin : body) {
+                    write(twin.word(), id, current, held);
+                }
+            }
+            case LEAK -> LEAKED.add(container.database.getConnection());
+            default -> fail(word, current);
+        }
+    }
+
+    private Transaction required(Transaction current) {
+        return current.isDeclared ? current : books.begin();
+    }
+
+    /** A failure that leaves the body dooms its transaction, whether the call has begun or joined it. */
+    private void call(Word word, List<Statement> body, Transaction transaction, Connection held, Call call) {
+        AtomicBoolean hasThrown = new AtomicBoolean();
+        try {
+            call.around(() -> {
+                try {
+                    run(body, transaction, held);
+                } catch (Planned planned) {
+                    transaction.doom();
+                    hasThrown.set(true);
+                    throw planned;
+                }
+            });
+        } catch (Exception e) {
+            if (hasThrown.get()) {
+                throw new Planned();
+            }
+            books.failed(transaction, word, e);
+        }
+    }
+
+    private void inUserTransaction(int timeoutSeconds, Runnable body) throws Exception {
+        UserTransaction transaction = container.userTransaction();
+        transaction.setTransactionTimeout(timeoutSeconds);
+        transaction.begin();
+        transaction.setTransactionTimeout(0);
+        try {
+            body.run();
+        } catch (RuntimeException e) {
+            transaction.rollback();
+            throw e;
+        }
+        transaction.commit();
+    }
+
+    /** CDI only logs the failure of a transactional observer. */
+    private void fire(Function<Runnable, Object> event, List<Statement> body, Transaction transaction) {
+        container.events.fire(event.apply(() -> runQuietly(body, transaction, null)));
+    }
+
+    private void runQuietly(List<Statement> body, Transaction transaction, Connection held) {
+        try {
+            run(body, transaction, held);
+        } catch (Planned planned) {
+            // the program goes on
+        }
+    }
+
+    private void write(Word word, String id, Transaction transaction, Connection held) throws Exception {
+        // in one partition, an inner transaction would wait for the outer one
+        Push push = Push.to(Entry.OUTPUT, id).partition(entry + "-" + transaction.number);
+        switch (word) {
+            case JDBC -> {
+                try (Connection connection = container.database.getConnection()) {
+                    insert(connection, id);
+                }
+            }
+            case HELD -> insert(held, id);
+            case HIBERNATE, ECLIPSELINK -> {
+                lastProvider = word == Word.HIBERNATE ? container.hibernate : container.eclipseLink;
+                lastProvider.persist(new Row(id));
+            }
+            case FLUSH -> lastProvider.flush();
+            case APPLY -> container.lockstep.apply(new Step().push(push));
+            case APPLY_AT_COMMIT -> container.lockstep.applyAtCommit(new Step().push(push));
+            case TIMER -> container.lockstep.apply(new Step().timer(Timer.schedule(Entry.OUTPUT, id, Duration.ofDays(1), id, id)));
+            case JMS -> {
+                try (JMSContext messaging = container.messaging().createContext()) {
+                    messaging.createProducer().send(messaging.createQueue(Entry.OUTPUT), id);
+                }
+            }
+            case CONTEXT -> context.push(push);
+            default -> throw new AssertionError(word + " is no row and no message");
+        }
+    }
+
+    private static void insert(Connection connection, String id) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement("insert into public.server_twin values (?)")) {
+            statement.setString(1, id);
+            statement.execute();
+        }
+    }
+
+    private void fail(Word word, Transaction transaction) throws SQLException {
+        switch (word) {
+            case THROW -> throw new Planned();
+            case ROLLBACK_ONLY -> {
+                transaction.doom();
+                container.registry.setRollbackOnly();
+            }
+            case BAD_SQL -> {
+                transaction.doom();
+                try (Connection connection = container.database.getConnection();
+                     PreparedStatement statement = connection.prepareStatement("select 1 / 0")) {
+                    statement.execute();
+                }
+            }
+            case HANG -> {
+                while (container.registry.getTransactionStatus() == Status.STATUS_ACTIVE
+                        || container.registry.getTransactionStatus() == Status.STATUS_ROLLING_BACK) {
+                    Thread.interrupted();
+                    LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+                }
+                throw new Planned();
+            }
+            default -> throw new AssertionError(word + " belongs into twins");
+        }
+    }
+}

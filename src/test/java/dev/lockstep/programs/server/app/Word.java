@@ -1,0 +1,58 @@
+package dev.lockstep.programs.server.app;
+
+/** What a statement does, and how it looks as code. */
+public enum Word {
+    USER_TRANSACTION("inUserTransaction(() -> {", "});"),
+    /** Has a timeout of a second, and must outlast it. */
+    BRIEF_TRANSACTION("inUserTransaction(ofSeconds(1), () -> {", "});"),
+    EJB_REQUIRED("ejb.required(() -> {", "});"),
+    EJB_REQUIRES_NEW("ejb.requiresNew(() -> {", "});"),
+    EJB_NOT_SUPPORTED("ejb.notSupported(() -> {", "});"),
+    EJB_BEAN_MANAGED("ejb.beanManaged(() -> {", "});"),
+    REQUIRED("transactional.required(() -> {", "});"),
+    REQUIRES_NEW("transactional.requiresNew(() -> {", "});"),
+    NOT_SUPPORTED("transactional.notSupported(() -> {", "});"),
+
+    IN_PROGRESS("fire(IN_PROGRESS, () -> {", "});"),
+    BEFORE_COMPLETION("fire(BEFORE_COMPLETION, () -> {", "});"),
+    AFTER_SUCCESS("fire(AFTER_SUCCESS, () -> {", "});"),
+    AFTER_FAILURE("fire(AFTER_FAILURE, () -> {", "});"),
+
+    CONNECTION("try (Connection held = dataSource.getConnection()) {", "}"),
+    TRY("try {", "} catch (RuntimeException ignored) { }"),
+    /** Holds a row and a message with the same id. */
+    TWINS("", ""),
+
+    JDBC("insert(dataSource);"),
+    HELD("insert(held);"),
+    HIBERNATE("hibernate.persist(row);"),
+    ECLIPSELINK("eclipseLink.persist(row);"),
+    /** Flushes the provider that has persisted last. */
+    FLUSH("flush();"),
+
+    APPLY("lockstep.apply(push);"),
+    APPLY_AT_COMMIT("lockstep.applyAtCommit(push);"),
+    TIMER("lockstep.apply(timer);"),
+    JMS("producer.send(queue, text);"),
+    CONTEXT("context.push(push);"),
+
+    THROW("throw new RuntimeException();"),
+    ROLLBACK_ONLY("setRollbackOnly();"),
+    BAD_SQL("try { execute(\"select 1 / 0\"); } catch (SQLException ignored) { }"),
+    /** Takes a connection that another thread closes after the program. */
+    LEAK("leaked.add(dataSource.getConnection());"),
+    /** Ignores interrupts until the server has timed the transaction out, and throws. */
+    HANG("hang();");
+
+    public final String opening;
+    public final String closing;
+
+    Word(String code) {
+        this(code, "");
+    }
+
+    Word(String opening, String closing) {
+        this.opening = opening;
+        this.closing = closing;
+    }
+}
