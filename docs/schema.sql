@@ -126,6 +126,8 @@ create table lockstep.dead_letter (
     headers text,
     priority smallint,
     replay_of text,
+    encrypted boolean not null default false,
+    partition_name text,
     PRIMARY KEY (id),
     FOREIGN KEY (queue_id) REFERENCES lockstep.queue(id) ON DELETE CASCADE
 );

@@ -803,6 +803,7 @@ paths:
         groups get the message, with the transactionId `dlq:<id>`. If the partition has that id already, the result is `duplicate` and the
         dead letter stays. With `onlyFailedGroup`, only the group in which it failed gets it, with its original transactionId; the status is
         409 if that group was deleted. Such a replay may count in the lag of other groups that are over 1,000 messages behind.
+        A payload that no key decrypts gets 409, unless the body has a new one.
       parameters:
         - {name: id, in: path, required: true, description: As the list shows it, schema: {type: string},
            example: 7d5c1b1e-0d0c-4a55-9a53-6f0a3f1f8c52}
@@ -3315,7 +3316,7 @@ components:
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Health'}
-          example: {status: healthy, engine: lockstep, version: 1.8.0, commit: 4bdeb47, dataFormat: 10}
+          example: {status: healthy, engine: lockstep, version: 1.8.0, commit: 4bdeb47, dataFormat: 11}
     Unhealthy:
       description: Its database does not answer
       content: {application/json: {schema: {$ref: '#/components/schemas/Health'}}}

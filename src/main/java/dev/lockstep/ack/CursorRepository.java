@@ -80,19 +80,16 @@ public class CursorRepository extends PipelineRepository {
     private static final String ACKED = TransactionIds.same("s", "a.partition_id", "a.transaction_id");
     private static final String MESSAGES = FOUND.formatted("", "", "", ACKED, "");
 
-    /**
-     * A dead letter is stored decrypted, so the payload and its place are needed if the payload is encrypted and the message may become a
-     * dead letter.
-     */
+    /** For {@link PlainDeadLetters}, it also reads the encrypted payloads that may become one, and their places. */
     private static final String MESSAGES_THAT_MAY_FAIL = FOUND.formatted("""
-        , case when a.may_fail and m.encrypted then m.payload end as encrypted_payload,
-            m.expires_at, m.message_id, place.tenant, place.queue, place.partition""", ", ?", ", may_fail", ACKED, """
+        , case when a.decrypts and m.encrypted then m.payload end as encrypted_payload,
+            m.expires_at, m.message_id, place.tenant, place.queue, place.partition""", ", ?", ", decrypts", ACKED, """
 
         left join lateral (
             select q.tenant, q.name as queue, p.name as partition
             from %s p
             cross join lateral (select tenant, name from lockstep.queue where id = p.queue_id offset 0) q
-            where a.may_fail and m.encrypted) place on true""".formatted(Newest.of("lockstep.partition", "id", "a.partition_id")));
+            where a.decrypts and m.encrypted) place on true""".formatted(Newest.of("lockstep.partition", "id", "a.partition_id")));
 
     private record FoundRow(MessageKey key, FoundMessage message) {
     }
@@ -101,6 +98,8 @@ public class CursorRepository extends PipelineRepository {
     private PayloadCipher cipher;
     @Inject
     private NextMessageRepository next;
+    @Inject
+    private PlainDeadLetters plainDeadLetters;
 
     /**
      * Adds the statements that lock the cursors of acks and load what the acks are decided on.
@@ -218,9 +217,10 @@ public class CursorRepository extends PipelineRepository {
         if (!mayFail.containsValue(true)) {
             return pipeline.query(MESSAGES, row -> found(row, null, null), partitions, groups, ids)::list;
         }
-        Object[] values = {partitions, groups, ids, SqlArray.booleans(mayFail.values())};
+        boolean decrypts = plainDeadLetters.areNeeded();
+        Object[] values = {partitions, groups, ids, SqlArray.booleans(mayFail.values(), fails -> fails && decrypts)};
         RowReader<FoundRow> reader = row -> found(row, decrypted(row), Columns.instant(row, "expires_at"));
-        if (cipher.isActive() && CallMemory.isCounting()) {
+        if (decrypts && cipher.isActive() && CallMemory.isCounting()) {
             PayloadRows<FoundRow> rows = new PayloadRows<>(pipeline, MESSAGES_THAT_MAY_FAIL, "octet_length(encrypted_payload)", reader, values);
             return () -> rows.read(this);
         }

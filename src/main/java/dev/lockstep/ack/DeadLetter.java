@@ -26,8 +26,11 @@ public class DeadLetter {
     private String headers;
     private Short priority;
     private String replayOf;
-    /** JSON text, never encrypted. */
+    /** JSON text: the payload, or the envelope that it is encrypted in. */
     private String payload;
+    private boolean encrypted;
+    /** The name that an encrypted payload is bound to; may be null for a plain one. */
+    private String partitionName;
     private Instant messageCreatedAt;
     private String error;
     /** The error without what differs between messages that fail alike. The database derives it. */

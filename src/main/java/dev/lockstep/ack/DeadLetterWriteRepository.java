@@ -2,6 +2,7 @@ package dev.lockstep.ack;
 
 import com.github.f4b6a3.uuid.UuidCreator;
 import dev.lockstep.ack.AckOutcomes.DeadLettered;
+import dev.lockstep.message.NewMessage.StoredPayload;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
@@ -15,7 +16,7 @@ import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The only code that makes and deletes dead letters. */
+/** The only code that makes, changes and deletes dead letters. */
 @NullMarked
 @ApplicationScoped
 public class DeadLetterWriteRepository extends PipelineRepository {
@@ -26,13 +27,16 @@ public class DeadLetterWriteRepository extends PipelineRepository {
 
     /**
      * Without an error of its own, a dead letter has that of the last attempt. If a pop gives the message up, that error follows the pop's
-     * reason. A message that fails again after a seek replaces its dead letter, but one that has only expired since does not.
+     * reason. A message that fails again after a seek replaces its dead letter, but one that has only expired since does not. An
+     * envelope is copied, unless the node has decrypted it for {@link PlainDeadLetters}.
      */
     private static final String ADD_DEAD_LETTERS = """
         insert into lockstep.dead_letter (id, queue_id, partition_id, message_offset, consumer_group, message_id, transaction_id, trace_id,
-            producer_sub, headers, priority, replay_of, payload, message_created_at, error, detail, skip_reason, retry_count)
+            producer_sub, headers, priority, replay_of, payload, encrypted, partition_name, message_created_at, error, detail, skip_reason,
+            retry_count)
         select gen_random_uuid(), p.queue_id, m.partition_id, m.message_offset, a.consumer_group, m.message_id, m.transaction_id,
-            m.trace_id, m.producer_sub, m.headers, m.priority, m.replay_of, coalesce(a.payload, m.payload), m.created_at,
+            m.trace_id, m.producer_sub, m.headers, m.priority, m.replay_of, coalesce(a.payload, m.payload),
+            m.encrypted and coalesce(a.payload = m.payload, true), case when m.encrypted then p.name end, m.created_at,
             case when w.is_of_pop then concat_ws('. Last error: ',
                      case when l.partition_id is not null and starts_with(a.error, '%2$s') then '%2$scompleted' else a.error end,
                      coalesce(o.error, f.error, l.later_errors[array_position(l.later_offsets, a.message_offset)]))
@@ -60,8 +64,9 @@ public class DeadLetterWriteRepository extends PipelineRepository {
 
     private static final String ADD_OF_TIMER = """
         insert into lockstep.dead_letter (id, queue_id, partition_id, message_offset, consumer_group, message_id, transaction_id,
-            producer_sub, payload, message_created_at, error, retry_count, headers)
-        select ?, ?, ?, -1, '__timer__', t.message_id, t.transaction_id, t.producer_sub, ?, t.deliver_at, ?, t.attempts + 1, t.headers
+            producer_sub, payload, encrypted, partition_name, message_created_at, error, retry_count, headers)
+        select ?, ?, ?, -1, '__timer__', t.message_id, t.transaction_id, t.producer_sub, ?, ?, t.partition_name, t.deliver_at, ?,
+            t.attempts + 1, t.headers
         from lockstep.timer t
         where t.tenant = ? and t.queue_name = ? and t.timer_key = ?""";
 
@@ -73,6 +78,9 @@ public class DeadLetterWriteRepository extends PipelineRepository {
             coalesce(i.priority, (i.options ->> 'priority')::numeric)
         from (select ?::uuid as id) a cross join lockstep.intake i
         where i.queue_id = ? and i.id = ?""";
+
+    private static final String SET_ENVELOPE =
+        "update lockstep.dead_letter set payload = ?, encrypted = true, partition_name = ? where id = ?";
 
     // the hash is what the index of transactionIds is made of
     public static final String OF_MESSAGE = """
@@ -98,9 +106,14 @@ public class DeadLetterWriteRepository extends PipelineRepository {
     }
 
     /** Adds the statement that copies a locked timer. */
-    public static Rows<Void> addOfTimer(Pipeline pipeline, UUID id, long queueId, long partitionId, String payload, String error,
+    public static Rows<Void> addOfTimer(Pipeline pipeline, UUID id, long queueId, long partitionId, StoredPayload payload, String error,
             UUID tenant, String queue, String timerKey) {
-        return pipeline.update(ADD_OF_TIMER, id, queueId, partitionId, payload, error, tenant, queue, timerKey);
+        return pipeline.update(ADD_OF_TIMER, id, queueId, partitionId, payload.text(), payload.encrypted(), error, tenant, queue, timerKey);
+    }
+
+    /** Adds the statement that replaces the payload of a locked dead letter with an envelope that is bound to this partition. */
+    public static void setEnvelope(Pipeline pipeline, UUID id, String envelope, String partition) {
+        pipeline.update(SET_ENVELOPE, envelope, partition, id);
     }
 
     /** Adds the statement that copies a push of the intake. */

@@ -4,6 +4,7 @@ import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.security.PayloadCipher;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -32,18 +33,23 @@ public class EncryptedPayloadRepository extends PipelineRepository {
         select encrypted, case when encrypted then %s end as key_id, count(*) as payloads, max(place) as last
         from (select encrypted, payload, array[id] as place from lockstep.message_archive where id > ? order by id limit %d) page
         group by 1, 2 order by last""".formatted(KEY_ID, PAGE);
+    private static final String DEAD_LETTERS = """
+        select encrypted, case when encrypted then %s end as key_id, count(*) as payloads, max(place) as last
+        from (select encrypted, payload, array[id] as place from lockstep.dead_letter where id > ? order by id limit %d) page
+        group by 1, 2 order by last""".formatted(KEY_ID, PAGE);
 
     /** The tables that may be too large for one statement, in the order in which a payload comes to them. */
     enum Large {
         MESSAGE("message", MESSAGES, List.of(Long.MIN_VALUE, Long.MIN_VALUE)),
-        MESSAGE_ARCHIVE("message_archive", ARCHIVE, List.of(Long.MIN_VALUE));
+        MESSAGE_ARCHIVE("message_archive", ARCHIVE, List.of(Long.MIN_VALUE)),
+        DEAD_LETTER("dead_letter", DEAD_LETTERS, List.of(new UUID(0, 0)));
 
         private final String table;
         private final String sql;
         @SuppressWarnings("ImmutableEnumChecker") // made by List.of
-        private final List<Long> start;
+        private final List<Object> start;
 
-        Large(String table, String sql, List<Long> start) {
+        Large(String table, String sql, List<Object> start) {
             this.table = table;
             this.sql = sql;
             this.start = start;
@@ -55,10 +61,10 @@ public class EncryptedPayloadRepository extends PipelineRepository {
     }
 
     /** {@code end} is null behind the last page. */
-    record CountedPage(List<Count> counts, @Nullable List<Long> end) {
+    record CountedPage(List<Count> counts, @Nullable List<Object> end) {
     }
 
-    private record Group(boolean isEncrypted, Count count, List<Long> last) {
+    private record Group(boolean isEncrypted, Count count, List<Object> last) {
     }
 
     /** Those that are no message yet. */
@@ -67,10 +73,10 @@ public class EncryptedPayloadRepository extends PipelineRepository {
     }
 
     /** Counts the page behind the end of another, or the first one. */
-    CountedPage count(Large large, @Nullable List<Long> after) {
+    CountedPage count(Large large, @Nullable List<Object> after) {
         List<Group> groups = select(large.sql, row -> new Group(row.getBoolean("encrypted"),
                 new Count(large.table, row.getString("key_id"), row.getLong("payloads")),
-                List.of((Long[]) row.getArray("last").getArray())),
+                List.of((Object[]) row.getArray("last").getArray())),
             (after == null ? large.start : after).toArray()).list();
         return new CountedPage(groups.stream().filter(Group::isEncrypted).map(Group::count).toList(),
             groups.isEmpty() ? null : groups.get(groups.size() - 1).last());

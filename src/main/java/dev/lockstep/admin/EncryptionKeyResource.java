@@ -64,9 +64,9 @@ public class EncryptionKeyResource {
     private List<Count> countCell() {
         List<Count> counts = new ArrayList<>(transactions.call(payloads::countWaiting));
         for (Large table : Large.values()) {
-            List<Long> end = null;
+            List<Object> end = null;
             do {
-                List<Long> after = end;
+                List<Object> after = end;
                 CountedPage page = transactions.call(() -> payloads.count(table, after));
                 counts.addAll(page.counts());
                 end = page.end();

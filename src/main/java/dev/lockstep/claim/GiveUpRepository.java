@@ -3,6 +3,7 @@ package dev.lockstep.claim;
 import dev.lockstep.ack.AckNotifier;
 import dev.lockstep.ack.AckOutcomes.DeadLettered;
 import dev.lockstep.ack.DeadLetterWriteRepository;
+import dev.lockstep.ack.PlainDeadLetters;
 import dev.lockstep.claim.Claims.MessageRow;
 import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.message.DeadMarkRepository;
@@ -33,8 +34,10 @@ public class GiveUpRepository extends PipelineRepository {
     private ClaimedMessageRepository messages;
     @Inject
     private AckNotifier notifier;
+    @Inject
+    private PlainDeadLetters plainDeadLetters;
 
-    /** The group's cursor is locked. Dead letters are stored decrypted, so encrypted messages pass through memory, one by one. */
+    /** The group's cursor is locked. While dead letters must be plain, encrypted messages pass through memory, one by one. */
     public void giveUp(Candidate partition, String group, List<GivenUp> all) {
         notifier.countExpiredAfterCommit(all.stream().filter(one -> one.why() == DeliveryRule.Verdict.EXPIRED).count());
         if (all.isEmpty()) {
@@ -48,8 +51,8 @@ public class GiveUpRepository extends PipelineRepository {
             return;
         }
         notifier.countDeadLettersAfterCommit(all.size());
-        Set<Long> encrypted = Set.copyOf(select(ENCRYPTED, row -> row.getLong("message_offset"), SqlArray.bigints(all, GivenUp::offset),
-            partition.partitionId()).list());
+        Set<Long> encrypted = !plainDeadLetters.areNeeded() ? Set.of() : Set.copyOf(select(ENCRYPTED, row -> row.getLong("message_offset"),
+            SqlArray.bigints(all, GivenUp::offset), partition.partitionId()).list());
         add(pipeline, all.stream().filter(one -> !encrypted.contains(one.offset())).map(one -> deadLetter(cursor, one, null)));
         for (GivenUp one : all.stream().filter(any -> encrypted.contains(any.offset())).toList()) {
             Rows<MessageRow> message = messages.read(pipeline, partition, List.of(one.offset()));

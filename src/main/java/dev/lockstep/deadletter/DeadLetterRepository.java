@@ -23,9 +23,12 @@ import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.rest.Page;
 import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.rest.Window;
+import dev.lockstep.platform.security.PayloadCipher;
 import dev.lockstep.queue.QueueFilter;
 import dev.lockstep.step.Ack;
+import dev.lockstep.timer.TimerPayload;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -57,7 +60,7 @@ public class DeadLetterRepository extends PipelineRepository {
               from (
                   select d.id, q.name as queue, p.name as partition, d.partition_id, d.message_created_at, d.consumer_group,
                          d.message_offset, d.message_id, d.transaction_id, d.payload, d.headers, d.error, d.skip_reason, d.retry_count,
-                         d.failed_at, d.priority
+                         d.failed_at, d.priority, d.encrypted, d.partition_name, q.tenant
         """ + ASKED + """
             %s
                   order by d.failed_at desc, d.id desc
@@ -68,7 +71,7 @@ public class DeadLetterRepository extends PipelineRepository {
     private static final String BY_IDS = """
         select d.id, q.name as queue, p.name as partition, d.partition_id, d.message_created_at, d.consumer_group, d.message_offset,
             d.message_id, d.transaction_id, d.trace_id, d.producer_sub, d.payload, d.headers, d.error, d.skip_reason, d.retry_count,
-            d.failed_at, d.priority, d.replay_of
+            d.failed_at, d.priority, d.replay_of, d.encrypted, d.partition_name, q.tenant
         from unnest(?) with ordinality as a (id, place)
         cross join lateral (select * from lockstep.dead_letter where id = a.id offset 0) d
         cross join lateral (select name, tenant from lockstep.queue where id = d.queue_id offset 0) q
@@ -122,6 +125,9 @@ public class DeadLetterRepository extends PipelineRepository {
         join lockstep.dead_letter d on d.queue_id = q.id and d.failed_at > ? and d.failed_at <= ?
         where q.tenant = ?%s
         group by q.name""";
+
+    @Inject
+    private PayloadCipher cipher;
 
     /**
      * Which dead letters are asked for; null = all. {@code from} is inclusive and {@code to} exclusive, both by the time of failure.
@@ -203,9 +209,11 @@ public class DeadLetterRepository extends PipelineRepository {
      * What a replay needs of a dead letter.
      *
      * @param partition null when the partition does not exist any more
+     * @param payload decrypted; the envelope if no key opens it
+     * @param whyUnreadable what helps in that case, otherwise null
      */
     public record Stored(UUID id, String queue, String partition, String group, String transactionId, UUID traceId, String producerSub,
-                         String payload, String headers, Short priority, String replayOf) {
+                         String payload, String headers, Short priority, String replayOf, String whyUnreadable) {
         /** A replayed message does not expire, and begins a new trace context. */
         MessageAttributes attributes(boolean isForItsGroup) {
             return new MessageAttributes(traceId, producerSub, null, headers, priority == null ? null : Long.valueOf(priority), null, null,
@@ -218,16 +226,29 @@ public class DeadLetterRepository extends PipelineRepository {
         Pipeline pipeline = Pipeline.ofSearches();
         Rows<Long> total = pipeline.query(COUNT + asked.sql(), row -> row.getLong("total"),
             asked.between(List.of(tenant)));
-        PayloadRows<DeadLetterView> views = new PayloadRows<>(pipeline, PAGE.formatted(asked.sql()), BYTES, DeadLetterRepository::view,
+        PayloadRows<DeadLetterView> views = new PayloadRows<>(pipeline, PAGE.formatted(asked.sql()), BYTES, this::view,
             asked.between(List.of(tenant), page.limit(), page.offset(), Page.PAYLOAD_BYTES));
         run(pipeline);
         return new DeadLetterList(views.read(this), total.first().orElse(0L), page);
     }
 
-    private static DeadLetterView view(ResultSet row) throws SQLException {
+    /** Empty if no key opens it. The envelope of a timer that was not decrypted when it failed may hold any bytes. */
+    private Optional<String> payload(ResultSet row) throws SQLException {
+        String stored = row.getString("payload");
+        return !row.getBoolean("encrypted") ? Optional.of(stored) : cipher.decrypt(stored, place(row)).map(TimerPayload::ofDeadLetter);
+    }
+
+    /** What the payload of a row is bound to. */
+    static PayloadCipher.Place place(ResultSet row) throws SQLException {
+        return new PayloadCipher.Place(Columns.uuid(row, "tenant"), row.getString("queue"), row.getString("partition_name"),
+            Columns.uuid(row, "message_id"));
+    }
+
+    private DeadLetterView view(ResultSet row) throws SQLException {
+        String payload = payload(row).orElse(row.getString("payload"));
         return new DeadLetterView(Columns.uuid(row, "id"), row.getString("queue"), row.getString("partition"),
             row.getString("partition_id"), WireTime.micros(Columns.instant(row, "message_created_at")), row.getString("consumer_group"),
-            row.getLong("message_offset"), Columns.uuid(row, "message_id"), row.getString("transaction_id"), row.getString("payload"),
+            row.getLong("message_offset"), Columns.uuid(row, "message_id"), row.getString("transaction_id"), payload,
             row.getString("error"), row.getString("skip_reason"), row.getLong("retry_count"),
             WireTime.micros(Columns.instant(row, "failed_at")), row.getString("headers"), row.getObject("priority", Integer.class));
     }
@@ -314,14 +335,21 @@ public class DeadLetterRepository extends PipelineRepository {
 
     /** Those that still exist, in the order of the ids. */
     List<Stored> find(UUID tenant, List<UUID> ids) {
-        return read(tenant, ids, row -> new Stored(Columns.uuid(row, "id"), row.getString("queue"), row.getString("partition"),
+        return read(tenant, ids, this::stored);
+    }
+
+    private Stored stored(ResultSet row) throws SQLException {
+        Optional<String> payload = payload(row);
+        String text = payload.orElse(row.getString("payload"));
+        return new Stored(Columns.uuid(row, "id"), row.getString("queue"), row.getString("partition"),
             row.getString("consumer_group"), row.getString("transaction_id"), Columns.uuid(row, "trace_id"), row.getString("producer_sub"),
-            row.getString("payload"), row.getString("headers"), row.getObject("priority", Short.class), row.getString("replay_of")));
+            text, row.getString("headers"), row.getObject("priority", Short.class), row.getString("replay_of"),
+            payload.isPresent() ? null : cipher.whyUnreadable(text));
     }
 
     /** The same as responses show them. */
     List<DeadLetterView> show(UUID tenant, List<UUID> ids) {
-        return read(tenant, ids, DeadLetterRepository::view);
+        return read(tenant, ids, this::view);
     }
 
     private <T> List<T> read(UUID tenant, List<UUID> ids, RowReader<T> reader) {

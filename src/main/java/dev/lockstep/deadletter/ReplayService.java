@@ -141,6 +141,10 @@ public class ReplayService {
 
     /** For all groups, the transactionId names the dead letter, so that a second replay is a duplicate. */
     static NewMessage message(Stored deadLetter, Target target, boolean keepsTransactionId) {
+        if (deadLetter.whyUnreadable() != null && target.payload() == null) {
+            throw new Refusal(ErrorCode.CONFLICT, "the payload cannot be decrypted, so only a replay with a new payload is possible. "
+                + deadLetter.whyUnreadable());
+        }
         String origin = deadLetter.partition() == null ? Push.DEFAULT_PARTITION : deadLetter.partition();
         return new NewMessage(null, target.queue() == null ? deadLetter.queue() : target.queue(),
             target.partition() == null ? origin : target.partition(),

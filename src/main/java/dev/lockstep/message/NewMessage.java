@@ -57,7 +57,7 @@ public record NewMessage(UUID messageId, String queue, String partition, String 
      *
      * @param id the id that the message gets or has
      */
-    StoredPayload storedPayload(UUID tenant, UUID id, boolean queueEncrypts, PayloadCipher cipher) {
+    public StoredPayload storedPayload(UUID tenant, UUID id, boolean queueEncrypts, PayloadCipher cipher) {
         boolean isPlain = switch (encryption) {
             case AS_QUEUE -> !queueEncrypts || !cipher.isActive();
             case ALWAYS -> !cipher.isActive();
@@ -85,7 +85,7 @@ public record NewMessage(UUID messageId, String queue, String partition, String 
     }
 
     /** @param text JSON text: the payload, or the envelope that it is encrypted in */
-    record StoredPayload(String text, boolean encrypted) {
+    public record StoredPayload(String text, boolean encrypted) {
         byte[] utf8() {
             return text.getBytes(StandardCharsets.UTF_8);
         }

@@ -44,6 +44,8 @@ public class ScheduleService {
     @Inject
     private ScheduleReaderRepository readers;
     @Inject
+    private PlainPayloadWarning plainPayloads;
+    @Inject
     private OlderNodes olderNodes;
     @Inject
     private PushService pushes;
@@ -101,6 +103,7 @@ public class ScheduleService {
         if (schedule != null && !mayReplace) {
             throw new Refusal(ErrorCode.CONFLICT, "name is taken: there is such a schedule already");
         }
+        plainPayloads.check(caller.tenant(), definition);
         if (definition.timing().doubt() != null) {
             LOG.log(System.Logger.Level.WARNING, LogText.of("The schedule %s runs %s: %s".formatted(definition.name(),
                 definition.timing().description(), definition.timing().doubt())));

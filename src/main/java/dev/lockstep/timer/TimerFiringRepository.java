@@ -98,6 +98,8 @@ public class TimerFiringRepository extends PipelineRepository {
 
     @Inject
     private PayloadCipher cipher;
+    @Inject
+    private TimerDeadLetters deadLetters;
 
     /**
      * A timer that is due.
@@ -214,7 +216,8 @@ public class TimerFiringRepository extends PipelineRepository {
     /** Adds the statements that make a locked timer a dead letter. */
     void deadLetter(Pipeline pipeline, DueTimer locked, LockedPartition destination, String error) {
         DeadLetterWriteRepository.addOfTimer(pipeline, UuidCreator.getTimeOrderedEpochPlus1(), destination.queueId(), destination.id(),
-            TimerPayload.ofDeadLetter(locked.payload()), error, locked.tenant(), locked.key().queue(), locked.key().timerKey());
+            deadLetters.stored(locked.tenant(), locked.message(), locked.payload(), destination.encrypts()), error,
+            locked.tenant(), locked.key().queue(), locked.key().timerKey());
         delete(pipeline, List.of(locked));
     }
 

@@ -18,7 +18,7 @@ import java.util.Optional;
  * <p>Bytes that a push would take as a payload stay as they are. Of the rest a message shows text as a JSON string, and bytes that
  * are no UTF-8 as {@code {"_raw_b64": "<base64>"}}, so that none is lost; a dead letter shows all the rest in that form.
  */
-final class TimerPayload {
+public final class TimerPayload {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private record Raw(@JsonProperty("_raw_b64") byte[] bytes) {
@@ -31,7 +31,7 @@ final class TimerPayload {
         return json(payload).or(() -> text(payload).map(JsonText::quoted)).orElseGet(() -> raw(payload));
     }
 
-    static String ofDeadLetter(byte[] payload) {
+    public static String ofDeadLetter(byte[] payload) {
         return json(payload).orElseGet(() -> raw(payload));
     }
 

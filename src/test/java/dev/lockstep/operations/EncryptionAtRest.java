@@ -88,7 +88,7 @@ interface EncryptionAtRest extends OperatedServer {
         assertTrue(server().http().get(detail).json().get("isEncrypted").asBoolean());
         assertEquals(200, broker().ack(message, "dlq").status());
         assertEquals(Json.write(SECRET), server().http().get("/api/v1/dlq?queue=" + queue).json().at("/messages/0/data").toString());
-        assertEquals(Json.write(SECRET), database().text("select payload from lockstep.dead_letter where message_id = ?::uuid", message.get("id").asText()));
+        assertSealed(database().text("select payload from lockstep.dead_letter where message_id = ?::uuid", message.get("id").asText()));
     }
 
     @Test

@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.platform.upgrade.OlderFormat;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.HttpLine;
+import dev.lockstep.testing.OlderNode;
 import dev.lockstep.testing.Race;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -75,7 +77,8 @@ interface MemoryBudget extends OperatedServer {
 
         List<HttpLine> slow = Stream.generate(() -> HttpLine.to(server().httpPort()).get("/api/v1/messages?queue=" + queue + "-held"))
             .limit(3).toList();
-        try {
+        // an ack reads a payload only while dead letters must be plain
+        try (OlderNode older = new OlderNode(http, database(), OlderFormat.TEN).announce()) {
             slow.forEach(client -> assertEquals(200, client.status()));
             CompletableFuture<Response> export = http.sendAsync("GET", "/api/v1/dlq/export?queue=" + queue, null);
             CompletableFuture<Response> ack = CompletableFuture.supplyAsync(() -> broker().ack(secret, "dlq"));

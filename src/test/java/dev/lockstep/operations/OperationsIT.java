@@ -4,8 +4,8 @@ import dev.lockstep.testing.ServerProcess;
 import org.junit.jupiter.api.BeforeAll;
 
 /** Operations on a server with a key whose cleanups run several times a second. */
-class OperationsIT implements EncryptionAtRest, MaintenanceModes, Pauses, MessageRetention, RetentionBatches, MemoryBudget,
-        PurgesAndArchive {
+class OperationsIT implements EncryptionAtRest, EncryptedDeadLetters, MaintenanceModes, Pauses, MessageRetention, RetentionBatches,
+        MemoryBudget, PurgesAndArchive {
     private static ServerProcess server;
 
     @BeforeAll

@@ -98,6 +98,32 @@ class RollingUpgradeBeforeRelease {
         }
     }
 
+    @Test
+    void bothNodesReplayTheDeadLettersOfAnEncryptedQueue() throws Exception {
+        try (ServerProcess old = withKey(ServerProcess.builtIn(Release.V1_7_0.buildServer(), "vault-old")).start();
+             ServerProcess upgraded = withKey(ServerProcess.named("vault-new"))) {
+            VaultLetters letters = new VaultLetters(old);
+            List<String> before = letters.make(old);
+            upgraded.start();
+            for (ServerProcess maker : List.of(upgraded, old)) {
+                letters.assertReplays(old, letters.make(maker));
+                letters.assertReplays(upgraded, letters.make(maker));
+            }
+            List<String> during = letters.make(upgraded);
+            assertEquals(4, letters.plain());
+
+            old.stop();
+            await("the end of the upgrade").atMost(ResultQueue.PATIENCE).until(() -> letters.plain() == 0);
+            List<String> after = letters.make(upgraded);
+            assertEquals(0, letters.plain());
+            Stream.of(before, during, after).forEach(payloads -> letters.assertReplays(upgraded, payloads));
+        }
+    }
+
+    private ServerProcess withKey(ServerProcess server) {
+        return server.on(database).with("LOCKSTEP_ENCRYPTION_KEY", ServerProcess.KEY);
+    }
+
     private ServerProcess node(Release release, ServerProcess server) throws Exception {
         return server.on(database).deploying(release.war());
     }

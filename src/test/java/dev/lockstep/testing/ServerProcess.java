@@ -26,6 +26,10 @@ import org.wildfly.core.launcher.StandaloneCommandBuilder;
  * again on the same data.
  */
 public final class ServerProcess implements AutoCloseable {
+    /** The key with which {@link #shared} encrypts, and one with which it only decrypts. */
+    public static final String KEY = "00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff";
+    public static final String FORMER_KEY = "07".repeat(32);
+
     private static final Duration START_LIMIT = Duration.ofSeconds(300);
     private static final Duration STOP_LIMIT = Duration.ofSeconds(60);
 
@@ -92,7 +96,7 @@ public final class ServerProcess implements AutoCloseable {
     public static synchronized ServerProcess shared() {
         if (shared == null) {
             shared = named("shared").running(LockstepArchive.fileWith("dev.lockstep.worker.scripted")).withOwnPostgres()
-                .with("LOCKSTEP_ENCRYPTION_KEY", "00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff")
+                .with("LOCKSTEP_ENCRYPTION_KEY", KEY).with("LOCKSTEP_DECRYPTION_KEYS", FORMER_KEY)
                 .with("LOCKSTEP_RETENTION_INTERVAL_MS", "200").with("LOCKSTEP_PARTITION_CLEANUP_INTERVAL_S", "1")
                 .with("LOCKSTEP_TIMERS_BACKOFF_MIN_MS", "200").with("LOCKSTEP_TIMERS_BACKOFF_MAX_MS", "400").with("LOCKSTEP_LANES", "4");
             Runtime.getRuntime().addShutdownHook(new Thread(shared::close));

@@ -34,7 +34,9 @@ public enum Switch {
     /** The same for data format 8. */
     FORMAT_8_NODES(false, null),
     /** The same for data format 9. */
-    FORMAT_9_NODES(false, null);
+    FORMAT_9_NODES(false, null),
+    /** The same for data format 10. */
+    FORMAT_10_NODES(false, null);
 
     private final boolean isOnByDefault;
     private final ErrorCode whenOff;

@@ -119,17 +119,31 @@ public class PayloadCipher {
     /** Decrypts a stored payload. If it belongs to another key or place, or if it was changed, this reports it and returns nothing. */
     public Optional<byte[]> decrypt(String stored, Place place) {
         Optional<Envelope> envelope = Envelope.parse(stored);
-        Optional<byte[]> payload = envelope.flatMap(
-            found -> keys.stream().flatMap(candidate -> candidate.decrypt(found, place.bytes()).stream()).findFirst());
+        Optional<byte[]> payload = envelope.flatMap(found -> open(found, place));
         if (payload.isEmpty()) {
-            unreadable.add(place.tenant(), place.queue(), place.messageId(), envelope.map(this::whyUnreadable).orElse(CHANGED));
+            unreadable.add(place.tenant(), place.queue(), place.messageId(), whyUnreadable(stored));
         }
         return payload;
     }
 
+    private Optional<byte[]> open(Envelope envelope, Place place) {
+        return keys.stream().flatMap(candidate -> candidate.decrypt(envelope, place.bytes()).stream()).findFirst();
+    }
+
+    /** Whether a text that is stored as plain is really an envelope: it decrypts at this place, or names a key that is missing. */
+    public boolean isEnvelope(String text, Place place) {
+        return Envelope.parse(text)
+            .filter(found -> found.keyId().filter(id -> !keyIds().contains(id)).isPresent() || open(found, place).isPresent()).isPresent();
+    }
+
+    /** What to tell a person of a stored payload that does not decrypt. */
+    public String whyUnreadable(String stored) {
+        return Envelope.parse(stored).map(this::whyUnreadable).orElse(CHANGED);
+    }
+
     private String whyUnreadable(Envelope envelope) {
         return envelope.keyId()
-            .map(id -> keys.stream().anyMatch(known -> known.id().equals(id)) ? CHANGED
+            .map(id -> keyIds().contains(id) ? CHANGED
                 : "Add the key with the id " + id + " to LOCKSTEP_DECRYPTION_KEYS")
             .orElse("An earlier release wrote it; add the key of that time to LOCKSTEP_DECRYPTION_KEYS");
     }

@@ -17,7 +17,8 @@ public enum OlderFormat {
     SIX(33, "6@", Switch.FORMAT_6_NODES),
     SEVEN(35, "7@", Switch.FORMAT_7_NODES),
     EIGHT(39, "8@", Switch.FORMAT_8_NODES),
-    NINE(42, "9@", Switch.FORMAT_9_NODES);
+    NINE(42, "9@", Switch.FORMAT_9_NODES),
+    TEN(43, "10@", Switch.FORMAT_10_NODES);
 
     private static final Pattern UUID = Pattern.compile("[0-9a-f-]{36}");
 

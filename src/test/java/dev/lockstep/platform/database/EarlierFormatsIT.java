@@ -152,7 +152,8 @@ class EarlierFormatsIT {
 
     @ParameterizedTest
     @CsvSource({"2, TWO, older_nodes", "3, THREE, format_3_nodes", "4, FOUR, format_4_nodes", "5, FIVE, format_5_nodes",
-        "6, SIX, format_6_nodes", "7, SEVEN, format_7_nodes", "8, EIGHT, format_8_nodes", "9, NINE, format_9_nodes"})
+        "6, SIX, format_6_nodes", "7, SEVEN, format_7_nodes", "8, EIGHT, format_8_nodes", "9, NINE, format_9_nodes",
+        "10, TEN, format_10_nodes"})
     void expectsOlderNodesOfTheFormatThatItMigratesFrom(int number, OlderFormat format, String switchName) throws SQLException {
         load(number);
         try (Connection ofOtherNode = database.open()) {

@@ -153,8 +153,13 @@ class ReleasedDataIT {
     @Test
     void opensFormat10() throws JMSException {
         ReleasedData.load(10, database);
+        String plain = "select count(*) from lockstep.dead_letter where payload ~ 'declined|exhausted'";
+        assertEquals(2, database.number(plain));
         server.with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY).start();
 
+        SOON.untilAsserted(() -> assertEquals(0, database.number(plain)));
+        assertEquals(List.of("vault", "vault"),
+            database.texts("select q.name from lockstep.dead_letter d join lockstep.queue q on q.id = d.queue_id where d.encrypted"));
         clientsOfEachFormatGoOn(10);
         new Release16Clients(broker, database).goOn();
         new Format10Clients(broker).goOn();
@@ -202,7 +207,7 @@ class ReleasedDataIT {
     }
 
     private void clientsGoOn() {
-        assertEquals(10, http.get("/health").json().get("dataFormat").asInt());
+        assertEquals(11, http.get("/health").json().get("dataFormat").asInt());
         timersAndBufferedPushesArriveDecrypted();
         theGroupKeepsPositionsLeasesAndRetries();
         keysKeepTheirVersions();

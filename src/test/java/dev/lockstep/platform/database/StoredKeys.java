@@ -30,12 +30,18 @@ final class StoredKeys {
         database.execute("""
             insert into lockstep.message (partition_id, message_offset, message_id, transaction_id, encrypted, payload, created_at)
             select -id % 2, id, message_id, 't', true, payload, now() from lockstep.message_archive where message_offset > 2""");
+        database.execute("""
+            insert into lockstep.dead_letter (id, queue_id, partition_id, message_offset, consumer_group, message_id, transaction_id,
+                encrypted, payload, message_created_at, error, retry_count)
+            select gen_random_uuid(), (select min(id) from lockstep.queue), 0, -1, 'copies', message_id, 't', true, payload, now(), 'e', 0
+            from lockstep.message_archive where message_offset > 2 and encrypted""");
         Map<String, Long> found = search(database);
         assertTrue(found.keySet().containsAll(database.texts(
             "select table_name from information_schema.columns where table_schema = 'lockstep' and column_name = 'encrypted'")),
             "Give each table with encrypted data a row here: " + found);
 
         JsonNode response = http.get(ROUTE).json();
+        database.execute("delete from lockstep.dead_letter where consumer_group = 'copies'");
 
         Map<String, Long> counted = new TreeMap<>();
         response.at("/keys/0/tables").forEachEntry((table, count) -> counted.put(table, count.asLong()));

@@ -50,6 +50,19 @@ class PayloadCipherTest {
     }
 
     @Test
+    void tellsAnEnvelopeFromAPayload() {
+        PayloadCipher cipher = with(KEY);
+        String stored = encrypted(cipher, "1");
+
+        assertTrue(cipher.isEnvelope(stored, PLACE));
+        assertTrue(with("09".repeat(32)).isEnvelope(stored, PLACE));
+        assertFalse(cipher.isEnvelope(stored, new Place(TENANT, "copies", "p", MESSAGE)));
+        for (String payload : List.of("1", "null", "{}", "[]", "\"text\"", "{\"encrypted\":\"AAAA\"}", "{\"encrypted\":true,\"iv\":{}}")) {
+            assertFalse(cipher.isEnvelope(payload, PLACE), payload);
+        }
+    }
+
+    @Test
     void doesNotDecryptAtAnotherPlace() {
         PayloadCipher cipher = with(KEY);
         String stored = encrypted(cipher, "{\"a\":1}");

@@ -177,8 +177,13 @@ class TwoNodesIT {
         assertEquals("poison", here.http().get(pop).json().at("/messages/0/data").asText());
         assertEquals(200, there.http().get(pop).status());
 
-        assertEquals("harmless", here.http().get(pop).json().at("/messages/0/data").asText());
-        assertEquals("\"poison\"", text("select d.payload from lockstep.dead_letter d join lockstep.queue q on q.id = d.queue_id where q.name = 'deadly'"));
+        JsonNode harmless = here.http().get(pop.replace("leaseSeconds=1", "leaseSeconds=60")).json().at("/messages/0");
+        assertEquals("harmless", harmless.get("data").asText());
+        // an ack needs no key
+        assertEquals(200, new Broker(there.http()).ack(harmless, "dlq").status());
+        assertEquals(List.of("harmless", "poison"), here.http().get("/api/v1/dlq?queue=deadly").json().findValuesAsText("data"));
+        assertEquals("2", text("select count(*)::text from lockstep.dead_letter d join lockstep.queue q on q.id = d.queue_id"
+            + " where q.name = 'deadly' and d.payload like '%authTag%'"));
     }
 
     private static void push(String queue, Object payload) {

@@ -1,0 +1,132 @@
+package dev.lockstep.deadletter;
+
+import dev.lockstep.ack.PlainDeadLetters;
+import dev.lockstep.deadletter.DeadLetterRepository.Place;
+import dev.lockstep.deadletter.DeadLetterRepository.Sized;
+import dev.lockstep.deadletter.EncryptionRepository.Found;
+import dev.lockstep.deadletter.EncryptionRepository.Queue;
+import dev.lockstep.platform.configuration.Setting;
+import dev.lockstep.platform.configuration.Settings;
+import dev.lockstep.platform.database.DatabaseFailure;
+import dev.lockstep.platform.database.Transactions;
+import dev.lockstep.platform.job.PeriodicJob;
+import dev.lockstep.platform.json.CallMemory;
+import dev.lockstep.platform.security.PayloadCipher;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Encrypts the plain dead letters of encrypted queues, and moves those of a former key to the current one. Dead letters may be kept for
+ * ever, so a rotation would not end otherwise. No index finds them, so the node remembers how far it has read each queue.
+ */
+@NullMarked
+@ApplicationScoped
+public class EncryptionJob implements PeriodicJob {
+    /** A dead letter is visible only when its transaction has committed. */
+    private static final Duration LATE_COMMITS = Duration.ofMinutes(1);
+    /** A queue is read anew this often, for rows that were held, have failed, or were written by a node with other keys. */
+    private static final Duration TRUSTED = Duration.ofHours(1);
+
+    @Inject
+    private EncryptionRepository deadLetters;
+    @Inject
+    private PlainDeadLetters plainDeadLetters;
+    @Inject
+    private PayloadCipher cipher;
+    @Inject
+    private Transactions transactions;
+    @Inject
+    private Settings settings;
+
+    private final Map<Long, Progress> progress = new ConcurrentHashMap<>();
+
+    /** The dead letters that failed before {@code upTo} were read after {@code since}, while the queue had this option. */
+    private record Progress(boolean encrypts, Instant since, Instant upTo) {
+        boolean holdsFor(Queue queue) {
+            return encrypts == queue.encrypts() && since.plus(TRUSTED).isAfter(queue.now());
+        }
+    }
+
+    @Override
+    public String name() {
+        return "dead-letter-encryption";
+    }
+
+    @Override
+    public Duration pause() {
+        return Duration.ofMillis(settings.number(Setting.RETENTION_INTERVAL_MS));
+    }
+
+    @Override
+    public void run(Run run) {
+        if (!cipher.isActive() || plainDeadLetters.areNeeded()) {
+            progress.clear();
+            return;
+        }
+        List<Queue> queues = transactions.call(deadLetters::queues);
+        progress.keySet().retainAll(queues.stream().map(Queue::id).collect(Collectors.toSet()));
+        for (Queue queue : queues) {
+            Progress before = progress.get(queue.id());
+            if (before == null || !before.holdsFor(queue)) {
+                before = new Progress(queue.encrypts(), queue.now(), Instant.EPOCH);
+            }
+            if (!queue.lastFailure().isBefore(before.upTo()) && encryptFrom(run, queue, before.upTo())) {
+                progress.put(queue.id(), new Progress(queue.encrypts(), before.since(), queue.now().minus(LATE_COMMITS)));
+            }
+        }
+    }
+
+    /** Returns whether it has got to the last dead letter that the queue had. */
+    private boolean encryptFrom(Run run, Queue queue, Instant from) {
+        Place end = new Place(from, new UUID(0, 0));
+        while (mayGoOn(run)) {
+            Place after = end;
+            List<Found> page = transactions.call(() -> deadLetters.behind(queue, after));
+            Sized.parts(page.stream().filter(Found::isDue).map(Found::letter).toList()).forEach(part -> encrypt(run, part));
+            if (page.size() < EncryptionRepository.PAGE) {
+                return mayGoOn(run);
+            }
+            end = page.get(page.size() - 1).letter().place();
+            if (end.failedAt().isAfter(queue.lastFailure())) {
+                return mayGoOn(run);
+            }
+        }
+        return false;
+    }
+
+    /** In one transaction, or one by one if that fails, so that a bad row does not stop the others. */
+    private void encrypt(Run run, List<UUID> ids) {
+        try {
+            if (mayGoOn(run)) {
+                transactions.call(() -> {
+                    deadLetters.encrypt(ids);
+                    return ids;
+                });
+            }
+            return;
+        } catch (RuntimeException e) {
+            if (DatabaseFailure.of(e).isOutage()) {
+                throw e;
+            }
+            if (ids.size() == 1) {
+                run.failed("the dead letter " + ids.get(0) + " cannot be encrypted", e);
+                return;
+            }
+        } finally {
+            CallMemory.release();
+        }
+        ids.forEach(id -> encrypt(run, List.of(id)));
+    }
+
+    private boolean mayGoOn(Run run) {
+        return run.continues() && !plainDeadLetters.areNeeded();
+    }
+}
