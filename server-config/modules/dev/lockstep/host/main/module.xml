@@ -12,12 +12,15 @@
     <module name="io.undertow.servlet"/>
     <module name="jakarta.servlet.api"/>
     <module name="org.jboss.as.controller"/>
+    <module name="org.jboss.as.ee"/>
     <module name="org.jboss.as.server"/>
     <module name="org.jboss.as.web-common"/>
     <module name="org.jboss.dmr"/>
     <module name="org.jboss.metadata.common"/>
+    <module name="org.jboss.metadata.ear"/>
     <module name="org.jboss.metadata.web"/>
     <module name="org.jboss.modules"/>
+    <module name="org.jboss.msc"/>
     <module name="org.jboss.staxmapper"/>
     <module name="org.jboss.vfs"/>
     <module name="org.jboss.xnio"/>

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.host.HostRules;
+import dev.lockstep.host.IgnoredProtection;
 import dev.lockstep.host.RealmLogins;
 import dev.lockstep.host.StockComparison;
 import dev.lockstep.host.Visitor;
@@ -100,9 +102,14 @@ class DistributionIT {
         assertTrue(output.matches("(?s).*(\"transactionId\":\"[-0-9a-f]{36}\",\"success\":true).*receipt-order.*\\1.*"), output);
         await().untilAsserted(() -> Programs.assertSucceeds("env", "LOCKSTEP_PORT=" + port, home.resolve("bin/healthcheck")));
         Programs.assertSucceeds(home.resolve("bin/move-database"), "--help");
-        assertAll(() -> comparison.assertLimitsBodies(64 << 20), comparison::assertLikeStock, () -> assertKeepsItsOwnRules(visitor, ""),
-            () -> assertIsGuarded(visitor, "/own-security"), () -> assertIsGuarded(visitor, "/own-apis"),
-            () -> assertWarnsOf(home.resolve("served.log"), "ROOT.war cannot be reached.*LOCKSTEP_CONTEXT_ROOT.*"));
+        try (Management management = Management.of(managementPort)) {
+            HostRules.add(management, "lockstep", "lockstep");
+            assertAll(() -> comparison.assertLimitsBodies(64 << 20), comparison::assertLikeStock, () -> assertKeepsItsOwnRules(visitor, ""),
+                () -> assertIsGuarded(visitor, "/own-security"), () -> assertIsGuarded(visitor, "/own-apis"),
+                () -> assertWarnsOf(home.resolve("served.log"), "ROOT.war cannot be reached.*LOCKSTEP_CONTEXT_ROOT.*"),
+                () -> HostRules.assertHold(visitor), new IgnoredProtection(management, visitor)::assertFailsTheDeployment,
+                () -> comparison.assertLimitsJson(10 << 20));
+        }
         RealmLogins.assertFollowTheUsersFile(visitor, home.resolve("standalone/configuration"));
 
         launcher.destroy();

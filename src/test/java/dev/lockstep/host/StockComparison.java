@@ -78,6 +78,21 @@ public final class StockComparison {
             () -> awaitLogged("shop.war: The body is longer than " + limit));
     }
 
+    /** The lower limit for JSON, whose tree would fill the heap. */
+    public void assertLimitsJson(int limit) {
+        String refusal = "413 The body is longer than " + limit + " bytes (LOCKSTEP_APPLICATION_MAX_JSON_BYTES)";
+        String json = "application/json";
+        byte[] huge = ("[" + "{},".repeat(21_000_000) + "{}]").getBytes(StandardCharsets.US_ASCII);
+        assertAll(
+            () -> assertEquals("200 " + limit, visitor.post(BYTES, json, Visitor.zeros(limit))),
+            () -> assertEquals("200 " + limit, visitor.post(BYTES, json, Visitor.chunkedZeros(limit))),
+            () -> assertEquals(refusal, visitor.post(BYTES, json, Visitor.zeros(limit + 1))),
+            () -> assertEquals(refusal, visitor.post(BYTES, "", Visitor.zeros(limit + 1))),
+            () -> assertEquals("413", visitor.post(BYTES, json, Visitor.chunkedZeros(63_000_000)).split(" ")[0]),
+            () -> assertEquals(refusal, visitor.post("/shop/json", json, BodyPublishers.ofByteArray(huge))),
+            () -> assertEquals("200 2", visitor.post("/shop/json", json, BodyPublishers.ofString("[{}, {}]"))));
+    }
+
     private void assertAnswers(String expected, String target) throws IOException {
         String answer = visitor.get(withBytes(target));
         // Payara asks for a login where no login would help

@@ -69,8 +69,13 @@ public final class Visitor {
         }
     }
 
+    /** @param type empty for none */
     String post(String path, String type, BodyPublisher body) throws IOException, InterruptedException {
-        HttpResponse<String> response = client.send(request(path).header("Content-Type", type).POST(body).build(), BodyHandlers.ofString());
+        HttpRequest.Builder request = request(path).POST(body);
+        if (!type.isEmpty()) {
+            request.header("Content-Type", type);
+        }
+        HttpResponse<String> response = client.send(request.build(), BodyHandlers.ofString());
         return answer(response.statusCode(), response.body());
     }
 

@@ -43,6 +43,7 @@ public final class WebApplications {
     static WebArchive shop() {
         return page("shop", "welcome").addClasses(Servlets.class, Api.class, QuietStreams.class)
             .addClasses(Failures.class, Clerk.class, ClosedDatabase.class)
+            .addAsWebInfResource("web-applications/undertow-handlers.conf", "undertow-handlers.conf")
             .setWebXML("web-applications/web.xml").add(new StringAsset("prices"), "price list.txt")
             .add(new StringAsset("<jsp:include page='/echo'><jsp:param name='p' value='a&b ${param.q}'/></jsp:include>"), "page.jsp")
             .addAsResource(new StringAsset("""
@@ -59,7 +60,7 @@ public final class WebApplications {
         return war("module").addClass(HeaderModule.class).addAsLibraries(ofServer("jakarta\\.security\\.enterprise-api"));
     }
 
-    private static WebArchive tokens() {
+    static WebArchive tokens() {
         return war("tokens").addClass(TokenApi.class)
             .addAsResource(new StringAsset("mp.jwt.verify.issuer=office"), "META-INF/microprofile-config.properties");
     }
@@ -92,9 +93,13 @@ public final class WebApplications {
 
     /** Those that contain libraries which the server has too. */
     public static List<WebArchive> bundling() {
-        return List.of(war("own-security").merge(guarded()).addAsLibraries(ofServer("jakarta\\.security\\.enterprise|nimbus-jose-jwt")),
+        return List.of(withSoteria(war("own-security").merge(guarded())),
             war("own-apis").merge(guarded()).addAsLibraries(ofServer("jakarta\\.security\\.enterprise-api")),
             war("own-tokens").merge(tokens()).addAsLibraries(ofServer("microprofile-jwt-auth-api")));
+    }
+
+    static WebArchive withSoteria(WebArchive application) {
+        return application.addAsLibraries(ofServer("jakarta\\.security\\.enterprise|nimbus-jose-jwt"));
     }
 
     private static File[] ofServer(String names) {
@@ -120,11 +125,11 @@ public final class WebApplications {
         return file;
     }
 
-    private static WebArchive page(String name, String text) {
+    static WebArchive page(String name, String text) {
         return war(name).add(new StringAsset(text), "index.html");
     }
 
-    private static WebArchive war(String name) {
+    static WebArchive war(String name) {
         return ShrinkWrap.create(WebArchive.class, name + ".war");
     }
 }

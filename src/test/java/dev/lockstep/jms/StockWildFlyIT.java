@@ -8,10 +8,12 @@ import dev.lockstep.consumer.ConsumerContract;
 import dev.lockstep.consumer.ContainerCases;
 import dev.lockstep.consumer.Stuck;
 import dev.lockstep.consumer.Variants;
+import dev.lockstep.host.HostRules;
 import dev.lockstep.host.StockComparison;
 import dev.lockstep.host.Visitor;
 import dev.lockstep.host.WebApplications;
 import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.Management;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.StockWildFly;
 import dev.lockstep.worker.Neighbour;
@@ -102,6 +104,10 @@ class StockWildFlyIT implements LeavingArtemis {
         try {
             new StockComparison(StockComparison.Server.STOCK, Visitor.of(wildFly.applicationsPort()), wildFly.server().log())
                 .assertLikeStock();
+            try (Management management = Management.of(wildFly.server().managementPort())) {
+                HostRules.add(management, "default-server", "default-host");
+            }
+            HostRules.assertHold(Visitor.of(wildFly.applicationsPort()));
         } finally {
             WebApplications.compared().forEach(application -> wildFly.undeploy(application.getName()));
         }

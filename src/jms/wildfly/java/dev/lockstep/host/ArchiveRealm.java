@@ -32,13 +32,17 @@ final class ArchiveRealm {
         this.folder = folder;
     }
 
+    /** Whether archive.cli has configured the server. */
+    static boolean isArchive(ModelNode undertow) {
+        return undertow.hasDefined("application-security-domain", UNCHECKED_DOMAIN);
+    }
+
     /** Finds none on another server, or if the operator has changed how applications check their callers. */
     static Optional<ArchiveRealm> of(ModelNode undertow, ModelNode elytron, Path folder) {
-        ModelNode domains = undertow.get("application-security-domain");
-        ModelNode checked = domains.get(CHECKED_DOMAIN);
+        ModelNode checked = undertow.get("application-security-domain", CHECKED_DOMAIN);
         ModelNode realms = elytron.get("security-domain", ELYTRON_DOMAIN, "realms");
         ModelNode files = elytron.get("properties-realm", REALM);
-        boolean isUnchanged = domains.hasDefined(UNCHECKED_DOMAIN)
+        boolean isUnchanged = isArchive(undertow)
             && checked.get("security-domain").asString().equals(ELYTRON_DOMAIN)
             && checked.keys().stream().filter(checked::hasDefined).count() == 1
             && realms.asListOrEmpty().stream().map(realm -> realm.get("realm").asString()).toList().equals(List.of(REALM, "local"))

@@ -1,5 +1,6 @@
 package dev.lockstep.host;
 
+import dev.lockstep.host.BodyLimits.Limit;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.server.RequestTooBigException;
@@ -8,7 +9,8 @@ import io.undertow.util.Headers;
 import io.undertow.util.StatusCodes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
 import org.xnio.conduits.AbstractStreamSourceConduit;
 import org.xnio.conduits.StreamSourceConduit;
@@ -20,40 +22,33 @@ import org.xnio.conduits.StreamSourceConduit;
 @NullMarked
 final class BodyLimit implements HttpHandler {
     private static final System.Logger LOG = System.getLogger(BodyLimit.class.getName());
-    private static final long DEFAULT = 64L << 20;
 
     private final HttpHandler next;
     private final Deployment deployment;
-    private final long limit;
-    private final String refusal;
-    private final AtomicBoolean warned = new AtomicBoolean();
+    private final BodyLimits limits;
+    private final Set<Limit> warned = ConcurrentHashMap.newKeySet();
 
-    BodyLimit(HttpHandler next, Deployment deployment, long limit) {
+    BodyLimit(HttpHandler next, Deployment deployment, BodyLimits limits) {
         this.next = next;
         this.deployment = deployment;
-        this.limit = limit;
-        refusal = "The body is longer than " + limit + " bytes (LOCKSTEP_APPLICATION_MAX_BODY_BYTES)";
-    }
-
-    /** The default stands in for an invalid setting, which Lockstep reports when it starts. */
-    static long parse(String setting) {
-        return setting.strip().matches("\\+?0*[1-9]\\d{0,17}") ? Long.parseLong(setting.strip()) : DEFAULT;
+        this.limits = limits;
     }
 
     @Override
     public void handleRequest(HttpServerExchange exchange) throws Exception {
+        Limit limit = limits.ofType(exchange.getRequestHeaders().getFirst(Headers.CONTENT_TYPE));
         if (exchange.isRequestComplete() || hasOwnLimit(exchange)) {
             next.handleRequest(exchange);
-        } else if (exchange.getRequestContentLength() > limit) {
-            warnOnce();
+        } else if (exchange.getRequestContentLength() > limit.bytes()) {
+            warnOnce(limit);
             exchange.setStatusCode(StatusCodes.REQUEST_ENTITY_TOO_LARGE).getResponseHeaders().put(Headers.CONTENT_TYPE, "text/plain");
-            exchange.getResponseSender().send(refusal);
+            exchange.getResponseSender().send(limit.refusal());
         } else {
             if (exchange.getMaxEntitySize() <= 0) {
                 // without any limit, Undertow gives a multipart body one of 2 MiB
                 exchange.setMaxEntitySize(Long.MAX_VALUE);
             }
-            exchange.addRequestWrapper((source, same) -> new Counter(source.create(), same));
+            exchange.addRequestWrapper((source, same) -> new Counter(source.create(), same, limit));
             next.handleRequest(exchange);
         }
     }
@@ -65,10 +60,10 @@ final class BodyLimit implements HttpHandler {
                 .getMaxRequestSize() > 0;
     }
 
-    private void warnOnce() {
-        if (!warned.getAndSet(true)) {
+    private void warnOnce(Limit limit) {
+        if (warned.add(limit)) {
             LOG.log(System.Logger.Level.WARNING, "Refused a request to " + deployment.getDeploymentInfo().getDeploymentName() + ": "
-                + refusal + ". This is logged only once");
+                + limit.refusal() + ". This is logged only once");
         }
     }
 
@@ -78,15 +73,17 @@ final class BodyLimit implements HttpHandler {
      */
     private final class Counter extends AbstractStreamSourceConduit<StreamSourceConduit> {
         private final HttpServerExchange exchange;
+        private final Limit limit;
         private long received;
 
-        Counter(StreamSourceConduit source, HttpServerExchange exchange) {
+        Counter(StreamSourceConduit source, HttpServerExchange exchange, Limit limit) {
             super(source);
+            this.limit = limit;
             this.exchange = exchange;
             if (!exchange.isResponseStarted()) {
                 exchange.addResponseCommitListener(same -> {
                     // frameworks take a failed read for a bad request, or for their own fault
-                    if (received > limit && same.getStatusCode() >= StatusCodes.BAD_REQUEST) {
+                    if (received > limit.bytes() && same.getStatusCode() >= StatusCodes.BAD_REQUEST) {
                         same.setStatusCode(StatusCodes.REQUEST_ENTITY_TOO_LARGE);
                     }
                 });
@@ -106,9 +103,9 @@ final class BodyLimit implements HttpHandler {
         private long count(long read) throws IOException {
             received += Math.max(read, 0);
             // after the response the server discards the rest for a while, because many clients read only when they have sent all
-            if (received > (exchange.isResponseComplete() ? 2 * limit : limit)) {
-                warnOnce();
-                throw new RequestTooBigException(refusal);
+            if (received > (exchange.isResponseComplete() ? 2 * limits.general().bytes() : limit.bytes())) {
+                warnOnce(limit);
+                throw new RequestTooBigException(limit.refusal());
             }
             return read;
         }

@@ -17,7 +17,6 @@ import org.jspecify.annotations.NullMarked;
 final class BundledFeatures implements DeploymentUnitProcessor {
     private static final System.Logger LOG = System.getLogger(BundledFeatures.class.getName());
     private static final DotName SECURITY_API = DotName.createSimple("jakarta.security.enterprise.SecurityContext");
-    private static final DotName SOTERIA = DotName.createSimple("org.glassfish.soteria.cdi.CdiExtension");
     private static final DotName LOGIN_CONFIG = DotName.createSimple("org.eclipse.microprofile.auth.LoginConfig");
     private static final String JWT = "microprofile-jwt-smallrye";
 
@@ -30,7 +29,7 @@ final class BundledFeatures implements DeploymentUnitProcessor {
         }
         Set<String> excluded = new HashSet<>(excludedFrom(unit));
         // two copies of Soteria would fail the deployment. With half a copy, the application still needs the server's
-        if (index.getClassByName(SECURITY_API) != null && index.getClassByName(SOTERIA) != null) {
+        if (index.getClassByName(SECURITY_API) != null && LoginCode.hasSoteria(index)) {
             excluded.add("ee-security");
             unit.putAttachment(Attachments.EXCLUDED_SUBSYSTEMS, excluded);
         }

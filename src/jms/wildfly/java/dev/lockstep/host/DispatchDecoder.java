@@ -41,6 +41,10 @@ final class DispatchDecoder implements HttpHandler {
         exchange.putAttachment(DECODED, exchange.getQueryParameters());
     }
 
+    static boolean hasBegun(HttpServerExchange exchange) {
+        return exchange.getAttachment(DECODED) != null;
+    }
+
     @Override
     public void handleRequest(HttpServerExchange exchange) throws Exception {
         Map<String, Deque<String>> before = exchange.getAttachment(DECODED);

@@ -45,6 +45,7 @@ public class HostExtension implements Extension {
     /** Text, because a wrong number would fail the subsystem, and the server would boot without it. */
     private static final AttributeDefinition MAX_BODY = SimpleAttributeDefinitionBuilder.create("max-body-bytes", ModelType.STRING)
         .setAllowExpression(true).setMinSize(0).build();
+    private static final String MAX_BODY_SETTING = "lockstep.application.max-body-bytes";
     /** As in Lockstep's jboss-web.xml. */
     private static final String CONTEXT_ROOT = "${lockstep.context-root,env.LOCKSTEP_CONTEXT_ROOT:/}";
 
@@ -94,10 +95,21 @@ public class HostExtension implements Extension {
             ? Resource.Tools.readModel(context.readResourceFromRoot(PathAddress.pathAddress(name))) : new ModelNode();
     }
 
+    private static BodyLimits bodyLimits(OperationContext context, ModelNode model) throws OperationFailedException {
+        boolean isOfTheScript = model.get(MAX_BODY.getName()).asString().equals("${" + MAX_BODY_SETTING + ":67108864}");
+        String general = isOfTheScript ? setting(context, MAX_BODY_SETTING) : MAX_BODY.resolveModelAttribute(context, model).asString();
+        return BodyLimits.of(general, setting(context, "lockstep.application.max-json-bytes"), Runtime.getRuntime().maxMemory());
+    }
+
+    /** A system property or its environment variable; empty without either. */
+    private static String setting(OperationContext context, String name) throws OperationFailedException {
+        return context.resolveExpressions(new ModelNode(new ValueExpression("${" + name + ":}"))).asString();
+    }
+
     private static final class Addition extends AbstractBoottimeAddStepHandler {
         @Override
         protected void performBoottime(OperationContext context, ModelNode operation, ModelNode model) throws OperationFailedException {
-            long maxBody = BodyLimit.parse(MAX_BODY.resolveModelAttribute(context, model).asString());
+            BodyLimits limits = bodyLimits(context, model);
             String root = URLUtils.normalizeSlashes(new ValueExpression(CONTEXT_ROOT).resolveString());
             MissingFeatures features =
                 new MissingFeatures(context.readResourceFromRoot(PathAddress.EMPTY_ADDRESS, false).getChildrenNames("subsystem"));
@@ -105,6 +117,8 @@ public class HostExtension implements Extension {
             boolean dedicated = isDedicated(context);
             Optional<ArchiveRealm> realm = ArchiveRealm.of(configuration(context, "undertow"), configuration(context, "elytron"),
                 Path.of(System.getProperty(ArchiveRealm.FOLDER, "")));
+            IgnoredSecurity security = new IgnoredSecurity(ArchiveRealm.isArchive(configuration(context, "undertow")));
+            DecodingHosts hosts = DecodingHosts.install(context.getCapabilityServiceTarget());
             context.addStep(new AbstractDeploymentChainStep() {
                 @Override
                 protected void execute(DeploymentProcessorTarget target) {
@@ -114,7 +128,8 @@ public class HostExtension implements Extension {
                         target.addDeploymentProcessor(NAME, Phase.PARSE, Phase.PARSE_WEB_DEPLOYMENT + 2, new BundledFeatures());
                         target.addDeploymentProcessor(NAME, Phase.POST_MODULE, Integer.MAX_VALUE - 2, placement);
                     }
-                    target.addDeploymentProcessor(NAME, Phase.POST_MODULE, Integer.MAX_VALUE - 1, new SharedListener(root, maxBody));
+                    target.addDeploymentProcessor(NAME, Phase.POST_MODULE, Integer.MAX_VALUE - 1, new SharedListener(root, limits, hosts));
+                    target.addDeploymentProcessor(NAME, Phase.POST_MODULE, Integer.MAX_VALUE - 3, security);
                     // No priority is free between the choice of a domain and its use. Of two equal ones, WildFly runs ours first, by name
                     realm.map(ApplicationLogins::new)
                         .ifPresent(logins -> target.addDeploymentProcessor(NAME, Phase.INSTALL, Phase.INSTALL_WAR_DEPLOYMENT, logins));

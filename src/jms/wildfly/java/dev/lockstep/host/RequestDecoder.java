@@ -9,39 +9,65 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
+import org.wildfly.extension.undertow.Host;
 
-/** Decodes the path and the parameters of an application's request, before its security constraints and servlets are matched. */
+/**
+ * The first handler of a host. It decodes a request as a stock listener does, so that the host's filters, the choice of an application, its
+ * constraints and its servlets all see one path.
+ *
+ * <p>Lockstep's routes differ in two ways. They read only the URI and the query string, which stay as they were sent. And to them
+ * {@code %2E%2E} is a name, so it stays in the path.
+ */
 @NullMarked
 final class RequestDecoder implements HttpHandler {
     private final HttpHandler next;
+    private final Host host;
 
-    RequestDecoder(HttpHandler next) {
+    RequestDecoder(HttpHandler next, Host host) {
         this.next = next;
+        this.host = host;
     }
 
     @Override
     public void handleRequest(HttpServerExchange exchange) throws Exception {
-        if (Urls.areUndecoded(exchange)) {
-            String path = Urls.decodeSentPath(exchange.getRequestPath());
-            String canonical = CanonicalPathUtils.canonicalize(path);
-            String contextRoot = exchange.getResolvedPath();
-            if (!(canonical + "/").startsWith(contextRoot + "/")) {
-                exchange.setStatusCode(StatusCodes.NOT_FOUND);
-                return;
-            }
-            exchange.setRequestURI(escape(exchange.getRequestURI()), exchange.isHostIncludedInRequestURI());
-            exchange.setRequestPath(path).setRelativePath(canonical.substring(contextRoot.length()));
-            exchange.setQueryString(escape(exchange.getQueryString()));
-            decodeParameters(exchange);
+        if (!Urls.areUndecoded(exchange)) {
+            next.handleRequest(exchange);
+        } else if (Urls.isPlain(exchange.getRequestURI()) && Urls.isPlain(exchange.getQueryString())) {
+            DispatchDecoder.begin(exchange);
+            next.handleRequest(exchange);
+        } else {
+            decode(exchange);
         }
-        next.handleRequest(exchange);
     }
 
-    static void decodeParameters(HttpServerExchange exchange) {
+    /** Starts from the request's path. The server has made the relative one canonical before it was decoded, which gives another. */
+    private void decode(HttpServerExchange exchange) throws Exception {
+        String sent = exchange.getRequestPath();
+        String path = Urls.decodeSentPath(sent);
+        String canonical = CanonicalPathUtils.canonicalize(path);
+        String withNames = Urls.decodeSentPath(CanonicalPathUtils.canonicalize(sent));
+        String uri = escape(exchange.getRequestURI());
+        String query = escape(exchange.getQueryString());
+        boolean isSameForAll = withNames.equals(canonical) && uri.equals(exchange.getRequestURI())
+            && query.equals(exchange.getQueryString());
+        Destination destination = isSameForAll ? Destination.OTHER : Destination.of(host, canonical);
+
+        if (destination != Destination.OTHER && Destination.of(host, withNames) == Destination.LOCKSTEP) {
+            exchange.setRelativePath(withNames);
+        } else if (destination == Destination.LOCKSTEP) {
+            // its routes would read another path than the filters
+            exchange.setStatusCode(StatusCodes.NOT_FOUND);
+            return;
+        } else {
+            exchange.setRelativePath(canonical).setRequestURI(uri, exchange.isHostIncludedInRequestURI()).setQueryString(query);
+        }
+        exchange.setRequestPath(path);
         exchange.getQueryParameters().clear();
-        exchange.getQueryParameters().putAll(Urls.decodeQuery(escape(exchange.getQueryString())));
+        exchange.getQueryParameters().putAll(Urls.decodeQuery(query));
         decodePathParameters(exchange);
+        RewriteDecoder.begin(exchange);
         DispatchDecoder.begin(exchange);
+        next.handleRequest(exchange);
     }
 
     private static void decodePathParameters(HttpServerExchange exchange) {

@@ -18,6 +18,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Urls {
     private static final Pattern UNESCAPED = Pattern.compile("[^\\w.~!$&'()*+,;=:@/?\\[\\]%-]|%(?!\\p{XDigit}{2})");
+    private static final String NOT_PLAIN = "%+\"#<>\\^`{|}";
     private static final HexFormat ESCAPES = HexFormat.of().withPrefix("%").withUpperCase();
 
     private Urls() {}
@@ -36,11 +37,11 @@ final class Urls {
         return UNESCAPED.matcher(text).replaceAll(character -> ESCAPES.formatHex(character.group().getBytes(charset)));
     }
 
-    /** Whether there is nothing to decode, as in most of Lockstep's requests. */
+    /** Whether there is nothing to decode or to escape, as in most of Lockstep's requests. */
     static boolean isPlain(String sent) {
         for (int i = 0; i < sent.length(); i++) {
             char c = sent.charAt(i);
-            if (c == '%' || c == '+' || c > '~') {
+            if (c <= ' ' || c > '~' || NOT_PLAIN.indexOf(c) >= 0) {
                 return false;
             }
         }

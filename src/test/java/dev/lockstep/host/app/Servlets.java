@@ -1,5 +1,7 @@
 package dev.lockstep.host.app;
 
+import jakarta.json.Json;
+import jakarta.json.JsonReader;
 import jakarta.servlet.RequestDispatcher;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.annotation.MultipartConfig;
@@ -61,6 +63,17 @@ public final class Servlets {
                     request.getRequestDispatcher("/echo").include(request, response);
                 }
                 default -> getServletContext().getNamedDispatcher("echo").forward(request, response);
+            }
+        }
+    }
+
+    /** Shows the length of a JSON array. */
+    @WebServlet("/json")
+    public static class JsonArray extends HttpServlet {
+        @Override
+        protected void doPost(HttpServletRequest request, HttpServletResponse response) throws IOException {
+            try (JsonReader reader = Json.createReader(request.getReader())) {
+                response.getWriter().print(reader.readArray().size());
             }
         }
     }

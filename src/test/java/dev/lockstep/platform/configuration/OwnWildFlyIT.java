@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.host.IgnoredProtection;
 import dev.lockstep.host.StockComparison;
 import dev.lockstep.host.Visitor;
 import dev.lockstep.host.WebApplications;
@@ -138,6 +139,9 @@ class OwnWildFlyIT {
         server.administer(WebApplications.compared().stream().map(application -> "deploy " + file(application)).toArray(String[]::new));
         StockComparison comparison = new StockComparison(StockComparison.Server.OLDEST, Visitor.of(server.httpPort()), server.log());
         assertAll(() -> comparison.assertLimitsBodies(64 << 20), comparison::assertLikeStock);
+
+        server.administer("deploy " + file(IgnoredProtection.withoutItsDomain()));
+        assertLogged("constrained.war is open to everybody: this server lacks its security domain corporate");
     }
 
     /** On WildFly Preview, a deployment fails with the server's. */
