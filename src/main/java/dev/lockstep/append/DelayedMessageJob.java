@@ -9,7 +9,7 @@ import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.Transactions;
-import dev.lockstep.platform.job.PeriodicJob;
+import dev.lockstep.platform.job.ClockedJob;
 import dev.lockstep.platform.job.PeriodicJob.Run;
 import dev.lockstep.platform.job.Polled;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -24,14 +24,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Appends the delayed messages that are due, then sleeps until the next one is. A partition that fails is left alone for a moment. */
+/** Appends the delayed messages that are due, and runs again when the next one is. A partition that fails is left alone for a moment. */
 @NullMarked
 @ApplicationScoped
-public class DelayedMessageJob implements PeriodicJob, Polled, DueMessages.Source<Upcoming> {
+public class DelayedMessageJob implements ClockedJob, Polled, DueMessages.Source<Upcoming> {
     private static final long MAX_PAUSE_MILLIS = 60_000;
     private static final long RETRY_MILLIS = 2000;
-    /** Time measured twice differs by less. */
-    private static final long TOLERANCE_MILLIS = 20;
 
     @Inject
     private DelayedMessageService service;
@@ -46,7 +44,6 @@ public class DelayedMessageJob implements PeriodicJob, Polled, DueMessages.Sourc
 
     /** Instants are of {@link System#nanoTime()}. */
     private final Map<Long, Long> skippedUntil = new ConcurrentHashMap<>();
-    private volatile long wakesAt = System.nanoTime();
     private volatile long pauseMillis = RETRY_MILLIS;
     private volatile long untilNextMillis;
     private volatile @Nullable Run latest;
@@ -62,20 +59,20 @@ public class DelayedMessageJob implements PeriodicJob, Polled, DueMessages.Sourc
     }
 
     void follow(@Observes DelayedMessage.Added added) {
-        wakeWithin(added.millis());
+        runWithin(added.left());
     }
 
     /** Finds the messages of other nodes, which may have died since. */
     @Override
     public Runnable read(Pipeline pipeline) {
         Rows<Upcoming> first = repository.first(pipeline, 1, List.copyOf(skippedUntil.keySet()));
-        return () -> first.first().ifPresent(next -> wakeWithin(next.millis()));
+        return () -> first.first().ifPresent(next -> runWithin(Duration.ofMillis(next.millis())));
     }
 
-    private void wakeWithin(long millis) {
+    private void runWithin(Duration time) {
         Run run = latest;
-        if (run != null && millis + TOLERANCE_MILLIS < TimeUnit.NANOSECONDS.toMillis(wakesAt - System.nanoTime())) {
-            run.repeat();
+        if (run != null) {
+            run.repeatWithin(time);
         }
     }
 
@@ -83,10 +80,8 @@ public class DelayedMessageJob implements PeriodicJob, Polled, DueMessages.Sourc
     public void run(Run run) {
         latest = run;
         pauseMillis = RETRY_MILLIS; // if this run fails
-        wakesAt = after(MAX_PAUSE_MILLIS); // so that what is pushed during this run starts another
         DueMessages.appendAll(this, run, new SideBySide<>(lanes, threads, Upcoming::partitionId, Upcoming::messages));
         pauseMillis = Math.min(untilNextMillis, skippedUntil.isEmpty() ? MAX_PAUSE_MILLIS : RETRY_MILLIS);
-        wakesAt = after(pauseMillis);
     }
 
     private static long after(long millis) {

@@ -53,9 +53,10 @@ public class DelayedMessageService {
 
     /** Makes a message due now. False if it has been appended or cancelled. */
     public boolean run(UUID tenant, String queue, UUID messageId) {
+        DelayedMessage.Added added = DelayedMessage.Added.now(0);
         boolean found = lockPartitionOf(tenant, queue, messageId).filter(id -> delayed.makeDue(id, messageId)).isPresent();
         if (found) {
-            afterCommit.fire(List.of(new DelayedMessage.Added(0)));
+            afterCommit.fire(List.of(added));
         }
         return found;
     }

@@ -90,16 +90,16 @@ public final class DueMessages {
     private static <T> boolean appendInOrder(Source<T> source, List<List<T>> batches, Run run, AtomicBoolean isOver) {
         boolean wentOn = false;
         for (List<T> batch : batches) {
-            if (!run.continues() || !source.isOn()) {
+            if (isOver.get() || !run.continues() || !source.isOn()) {
                 isOver.set(true);
                 break;
             }
-            wentOn |= append(source, batch, run);
+            wentOn |= append(source, batch, run, isOver);
         }
         return wentOn;
     }
 
-    private static <T> boolean append(Source<T> source, List<T> batch, Run run) {
+    private static <T> boolean append(Source<T> source, List<T> batch, Run run, AtomicBoolean isOver) {
         try {
             return source.append(batch);
         } catch (RuntimeException e) {
@@ -108,9 +108,13 @@ public final class DueMessages {
             }
             List<List<T>> parts = source.split(batch, Scope.of(e));
             if (parts.size() > 1) {
-                parts.forEach(part -> append(source, part, run));
+                for (int i = 0; i < parts.size() && !isOver.get(); i++) {
+                    append(source, parts.get(i), run, isOver);
+                }
             } else {
                 source.setAside(batch, e, run);
+                // each further part may wait for a lock, too
+                isOver.compareAndSet(false, !run.continues());
             }
             return true;
         }

@@ -48,7 +48,7 @@ public class PushNotifier {
         afterCommit.fire(ready(tenant, decision.appends()));
         afterCommit.run(() -> decision.results().forEach(this::count));
         if (!decision.delayed().isEmpty()) {
-            afterCommit.fire(List.of(new DelayedMessage.Added(
+            afterCommit.fire(List.of(DelayedMessage.Added.now(
                 decision.delayed().stream().mapToLong(one -> one.message().attributes().delayMillis()).min().orElseThrow())));
         }
     }

@@ -4,6 +4,7 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.IdClass;
 import jakarta.persistence.Table;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -36,8 +37,20 @@ public class DelayedMessage {
     public record Key(long partitionId, Instant dueAt, UUID messageId) {
     }
 
-    /** CDI event: messages were pushed of which the first is due in so many milliseconds. */
-    public record Added(long millis) {
+    /**
+     * CDI event: messages were pushed of which the first has this delay.
+     *
+     * @param since when the delay began, by {@link System#nanoTime()}. The commit may come much later
+     */
+    public record Added(Duration delay, long since) {
+        public static Added now(long delayMillis) {
+            return new Added(Duration.ofMillis(delayMillis), System.nanoTime());
+        }
+
+        /** Negative if the message is overdue. */
+        public Duration left() {
+            return delay.minusNanos(System.nanoTime() - since);
+        }
     }
 
     protected DelayedMessage() {

@@ -4,7 +4,7 @@ import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.Transactions;
-import dev.lockstep.platform.job.PeriodicJob;
+import dev.lockstep.platform.job.ClockedJob;
 import dev.lockstep.platform.job.Polled;
 import dev.lockstep.platform.metrics.Metrics;
 import dev.lockstep.platform.metrics.Metrics.EnumCounter;
@@ -21,24 +21,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Runs the schedules that are due, then sleeps until the next one is. If a transaction with several schedules fails, each gets its own, so one
+ * Runs the schedules that are due, and runs again when the next one is. If a transaction with several schedules fails, each gets its own, so one
  * that cannot push does not stop the others.
  */
 @ApplicationScoped
-public class ScheduleJob implements PeriodicJob, Polled {
+public class ScheduleJob implements ClockedJob, Polled {
     /** {@link #read} starts a run earlier if a schedule is due. */
     private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
     /** Another server, or a call that changes them, has locked the schedules that are due. */
     private static final Duration LOCKED_PAUSE = Duration.ofMillis(50);
-    /** Time measured twice differs by less. */
-    private static final long TOLERANCE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final int MAX_AT_ONCE = 100;
     private static final Duration[] BUCKETS = LongStream.of(10, 25, 50, 100, 250, 500, 1000, 2000, 5000, 30_000, 300_000)
         .mapToObj(Duration::ofMillis).toArray(Duration[]::new);
@@ -57,9 +54,9 @@ public class ScheduleJob implements PeriodicJob, Polled {
     private Timer lateness;
     private final Map<String, DeploymentSchedules> declared = new ConcurrentHashMap<>();
     private volatile Duration pause = RETRY_PAUSE;
-    /** By {@link System#nanoTime()}. */
-    private volatile long wakesAt = System.nanoTime();
     private volatile Run latest;
+    /** Of single schedules. Runs never overlap. */
+    private long failures;
 
     @PostConstruct
     void register() {
@@ -108,9 +105,13 @@ public class ScheduleJob implements PeriodicJob, Polled {
 
     /** Starts a run at once, or after the current one. */
     void runNow() {
+        runWithin(Duration.ZERO);
+    }
+
+    private void runWithin(Duration time) {
         Run run = latest;
         if (run != null) {
-            run.repeat();
+            run.repeatWithin(time);
         }
     }
 
@@ -122,15 +123,13 @@ public class ScheduleJob implements PeriodicJob, Polled {
         Duration untilRun = runAll(run);
         pause = Stream.concat(Stream.of(untilRun), declared.values().stream().map(DeploymentSchedules::untilRenewal)).min(Duration::compareTo)
             .orElseThrow();
-        wakesAt = System.nanoTime() + pause.toNanos();
     }
 
     /** Finds schedules that another server has saved: it may have been killed before their next run. */
     @Override
     public Runnable read(Pipeline pipeline) {
         Rows<Planned> first = repository.first(pipeline, 1);
-        return () -> first.first().filter(planned -> System.nanoTime() + planned.left(MAX_PAUSE).toNanos() - wakesAt < -TOLERANCE_NANOS)
-            .ifPresent(planned -> runNow());
+        return () -> first.first().ifPresent(planned -> runWithin(planned.left(MAX_PAUSE)));
     }
 
     private void save(String deployment, DeploymentSchedules schedules, Run run) {
@@ -159,7 +158,7 @@ public class ScheduleJob implements PeriodicJob, Polled {
             if (due.isEmpty()) {
                 return first.isEmpty() ? MAX_PAUSE : first.get(0).left(MAX_PAUSE);
             }
-            if (due.entrySet().stream().mapToInt(one -> run(one.getKey(), one.getValue(), run)).sum() == 0) {
+            if (due.entrySet().stream().takeWhile(one -> run.continues()).mapToInt(one -> run(one.getKey(), one.getValue(), run)).sum() == 0) {
                 return LOCKED_PAUSE;
             }
         }
@@ -175,13 +174,27 @@ public class ScheduleJob implements PeriodicJob, Polled {
         } catch (RuntimeException e) {
             throwIfDatabaseFailed(e);
             if (names.size() > 1) {
-                return names.stream().mapToInt(name -> run(tenant, List.of(name), run)).sum();
+                return runEach(tenant, names, run);
             }
             run.failed("the schedule " + names.get(0) + " of tenant " + tenant + " could not push its message", e);
             transactions.retry(() -> service.retryLater(tenant, names.get(0), TimerFiring.error(e)));
             runs.add(Outcome.FAILED);
+            failures++;
             return 1;
         }
+    }
+
+    /** Each may wait for a lock. The run ends only after a failure, because the next one would otherwise meet the same. */
+    private int runEach(UUID tenant, List<String> names, Run run) {
+        int handled = 0;
+        long failedBefore = failures;
+        for (String name : names) {
+            handled += run(tenant, List.of(name), run);
+            if (failures > failedBefore && !run.continues()) {
+                break;
+            }
+        }
+        return handled;
     }
 
     private void count(ScheduleService.Result done) {

@@ -6,7 +6,6 @@ import dev.lockstep.append.SideBySide;
 import dev.lockstep.message.PartitionName;
 import dev.lockstep.platform.OwnThreads;
 import dev.lockstep.platform.batch.Lanes;
-import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.database.DatabaseException;
@@ -14,7 +13,7 @@ import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.Refusal;
-import dev.lockstep.platform.job.PeriodicJob;
+import dev.lockstep.platform.job.ClockedJob;
 import dev.lockstep.platform.job.PeriodicJob.Run;
 import dev.lockstep.platform.job.Polled;
 import dev.lockstep.platform.maintenance.Switch;
@@ -24,18 +23,16 @@ import dev.lockstep.timer.TimerFiringRepository.Due;
 import dev.lockstep.timer.TimerFiringRepository.DueTimer;
 import dev.lockstep.timer.TimerFiringRepository.Found;
 import jakarta.annotation.PostConstruct;
-import jakarta.annotation.Resource;
-import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -43,14 +40,11 @@ import java.util.stream.Collectors;
 /**
  * Fires all timers that are due, in transactions of limited size. If one fails, {@link DueMessages} tries the timers of each partition
  * alone, and then each timer.
- *
- * <p>It runs in the timeouts of {@link TimerClock}. The thread of the job takes what is overdue when it is found, and long backlogs.
  */
 @ApplicationScoped
-public class TimerFiring implements PeriodicJob, Polled, DueMessages.Source<Due> {
-    private static final Duration SAFETY_NET = Duration.ofSeconds(10);
-    /** Ends only if no timeout comes: EJB timers follow the server's clock, which may be set back. */
-    private static final Duration PAUSE = SAFETY_NET.multipliedBy(2);
+public class TimerFiring implements ClockedJob, Polled, DueMessages.Source<Due> {
+    /** If no timer is known to be due earlier. */
+    private static final Duration PAUSE = Duration.ofSeconds(10);
     /** {@link #read} finds timers that are due later. */
     private static final long NEXT_READ_NANOS = TimeUnit.SECONDS.toNanos(1);
     /** Names of timers that are read at once. Their payloads are not. */
@@ -65,7 +59,7 @@ public class TimerFiring implements PeriodicJob, Polled, DueMessages.Source<Due>
     private static final Duration MARGIN = Duration.ofSeconds(5);
     /** No timer is due before. */
     private static final Instant EARLIEST = Instant.EPOCH.plus(TimerParser.MIN_DELAY);
-    private static final long SEARCH_ALL_NANOS = SAFETY_NET.minusSeconds(1).toNanos();
+    private static final long SEARCH_ALL_NANOS = PAUSE.minusSeconds(1).toNanos();
 
     @Inject
     private TimerFiringService service;
@@ -73,8 +67,6 @@ public class TimerFiring implements PeriodicJob, Polled, DueMessages.Source<Due>
     private TimerFiringRepository repository;
     @Inject
     private TimerMetrics metrics;
-    @Inject
-    private TimerClock clock;
     @Inject
     private Transactions transactions;
     @Inject
@@ -87,8 +79,6 @@ public class TimerFiring implements PeriodicJob, Polled, DueMessages.Source<Due>
     private Switches switches;
     @Inject
     private AfterCommit afterCommit;
-    @Resource(lookup = "java:module/concurrent/lockstep")
-    private ManagedExecutorService executor;
 
     private final HeldDestinations held = new HeldDestinations();
     /** Whether the oldest due timers are locked. There may be more of them than a search returns. */
@@ -139,11 +129,6 @@ public class TimerFiring implements PeriodicJob, Polled, DueMessages.Source<Due>
     }
 
     @Override
-    public void beforeFirstRequest() {
-        clock.start(() -> Optional.ofNullable(latest).ifPresent(Run::repeatHere), SAFETY_NET);
-    }
-
-    @Override
     public void run(Run run) {
         latest = run;
         pause = Duration.ofMillis(retries.transientMillis()); // if this run fails
@@ -156,7 +141,7 @@ public class TimerFiring implements PeriodicJob, Polled, DueMessages.Source<Due>
     }
 
     private void ringAfterTick(long atLeastNanos) {
-        clock.ringBy(System.nanoTime() + Math.max(atLeastNanos, TimeUnit.MILLISECONDS.toNanos(settings.number(Setting.TIMER_TICK_MS))));
+        runWithin(Duration.ofNanos(Math.max(atLeastNanos, TimeUnit.MILLISECONDS.toNanos(settings.number(Setting.TIMER_TICK_MS)))));
     }
 
     @Override
@@ -190,7 +175,7 @@ public class TimerFiring implements PeriodicJob, Polled, DueMessages.Source<Due>
 
     private void ringForNext(Found found) {
         if (found.microsUntilNext() != null) {
-            clock.ringBy(nanosAfter(found.microsUntilNext()));
+            runWithin(Duration.of(found.microsUntilNext(), ChronoUnit.MICROS));
         }
     }
 
@@ -202,7 +187,7 @@ public class TimerFiring implements PeriodicJob, Polled, DueMessages.Source<Due>
             Found found = search.get();
             if (!found.due().isEmpty()) {
                 if (isOn()) {
-                    runNow();
+                    runWithin(Duration.ZERO);
                 }
             } else {
                 searchFrom = found.now().minus(MARGIN);
@@ -329,25 +314,22 @@ public class TimerFiring implements PeriodicJob, Polled, DueMessages.Source<Due>
     /** Fires a timer on time that is due after this delay, once the current transaction has committed. */
     public void notifyAfterCommit(Duration delay) {
         long due = nanosAfter(TimeUnit.MICROSECONDS.convert(delay));
-        // an EJB timer that is created while a transaction ends would belong to it, so another thread creates it
         afterCommit.run(() -> {
             long left = due - System.nanoTime();
-            if (left <= 0) {
-                if (left < -MARGIN.toNanos()) {
-                    searchesAll = true;
-                }
-                runNow();
-            } else if (left < NEXT_READ_NANOS) {
-                executor.execute(Cell.bind(() -> clock.ringBy(due)));
+            if (left < -MARGIN.toNanos()) {
+                searchesAll = true;
+            }
+            if (left < NEXT_READ_NANOS) {
+                runWithin(Duration.ofNanos(left));
             }
         });
     }
 
-    /** Starts a run at once, or after the current one. */
-    void runNow() {
+    /** Does nothing before the first run, which finds what is due. */
+    private void runWithin(Duration time) {
         Run run = latest;
         if (run != null) {
-            run.repeat();
+            run.repeatWithin(time);
         }
     }
 }

@@ -23,7 +23,7 @@ public final class LockstepArchive {
             .addClass("dev.lockstep.model.CrowdedSender").addClass("dev.lockstep.model.ListPuppet")
             .addClass("dev.lockstep.ready.HeldRefills").addClass(JOB_CONTROL)
             .addClass("dev.lockstep.intake.QuietServlet").addClass("dev.lockstep.worker.BusyHandlers")
-            .addClass("dev.lockstep.platform.contention.SlowDispatches");
+            .addClass("dev.lockstep.platform.contention.SlowDispatches").addClass("dev.lockstep.timer.AsyncWork");
     }
 
     static Path built() {

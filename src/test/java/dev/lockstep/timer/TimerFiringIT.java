@@ -20,7 +20,6 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
@@ -151,24 +150,6 @@ class TimerFiringIT {
             schedule(List.of(timer(held, "second", 0, "Mg=="), timer(free, "k", 1, "Mw==")));
             assertEquals(List.of("3"), drain(free, 1));
             assertEquals(0, peek(held, "second").get("attempts").asInt());
-            holder.rollback();
-        }
-        assertEquals(List.of("2"), drain(held, 1));
-    }
-
-    @Test
-    void theTimeoutOfAnEjbTimerFires() throws SQLException {
-        String held = name();
-        schedule(List.of(timer(held, "first", 0, "MQ==")));
-        drain(held, 1);
-        try (Connection holder = server.database().open(); Statement statement = holder.createStatement()) {
-            holder.setAutoCommit(false);
-            statement.execute("select from lockstep.partition p join lockstep.queue q on q.id = p.queue_id where q.name = '" + held
-                + "' for update of p");
-            schedule(List.of(timer(held, "second", 300, "Mg==")));
-            ProcessBuilder dump = new ProcessBuilder(System.getProperty("java.home") + "/bin/jcmd", "" + server.pid(), "Thread.print");
-            Awaitility.await().atMost(TIMEOUT).until(() -> Stream.of(new String(dump.start().getInputStream().readAllBytes()).split("\n\n"))
-                .anyMatch(thread -> thread.contains("TimerClock.ring(") && thread.contains("TimerFiringService.fire(")));
             holder.rollback();
         }
         assertEquals(List.of("2"), drain(held, 1));

@@ -3,6 +3,7 @@ package dev.lockstep.platform.job;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.DatabaseReason;
 import dev.lockstep.platform.error.FailureLog;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /** Runs a job again and again until {@link #stop()}. Neither an exception nor an error of the job ends the loop. */
@@ -10,12 +11,20 @@ final class JobLoop implements Runnable, PeriodicJob.Run {
     private static final System.Logger LOG = System.getLogger("dev.lockstep.platform.job.PeriodicJobs");
     private static final long MIN_PAUSE_AFTER_FAILURE = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long STUCK_AFTER = TimeUnit.MINUTES.toNanos(5);
-    /** A server that stops waits for the threads that it has lent. */
-    private static final long MAX_LENT = TimeUnit.SECONDS.toNanos(2);
+    /** The threads of timeouts are few, and all applications share them. */
+    private static final long MAX_LENT = TimeUnit.MILLISECONDS.toNanos(100);
+    /** How long the job's thread leaves a run to the alarm. */
+    private static final Duration NET = Duration.ofMillis(20);
+    /** The alarm is set so long before its time. Until then the time can change at no cost. */
+    private static final long ALARM_LEAD = TimeUnit.SECONDS.toNanos(2);
+    private static final Duration FAR = Duration.ofDays(365);
 
     private final PeriodicJob job;
     private final Runnable failureCounter;
     private final FailureLog failures;
+    /** Null if only the job's thread runs it. */
+    private final Alarm alarm;
+    private final long netNanos;
 
     // instants are of System.nanoTime(): a change of the server's clock must not stop a job
     private boolean stopped;
@@ -26,9 +35,13 @@ final class JobLoop implements Runnable, PeriodicJob.Run {
     private long requests;
     private long requestsBegun;
     private long requestsServed;
-    /** Since when the thread of a caller runs the job; null otherwise. */
+    /** Since when the thread of the alarm runs the job; null otherwise. */
     private Long lentAt;
     private long nextRunAt = System.nanoTime();
+    /** The earliest time that was asked for since the last run began; null if none was. */
+    private Long askedFor;
+    /** The time for which the alarm is set; null once it has rung. */
+    private Long alarmAt;
     private long pause = MIN_PAUSE_AFTER_FAILURE;
     private volatile long lastSignAt = System.nanoTime();
     private final long startedAt = System.nanoTime();
@@ -39,8 +52,22 @@ final class JobLoop implements Runnable, PeriodicJob.Run {
     /** Whether the run has asked to continue since it began or failed. If it asks again, it has completed a step. */
     private volatile boolean hasTakenStep;
 
+    /** What the job's thread does next. */
+    private enum Task { RUN, SET_ALARM, END }
+
     /** @param failureCounter called for each failure */
     JobLoop(PeriodicJob job, Runnable failureCounter) {
+        this(job, failureCounter, null, Duration.ZERO);
+    }
+
+    JobLoop(PeriodicJob job, Runnable failureCounter, Alarm alarm) {
+        this(job, failureCounter, alarm, NET);
+    }
+
+    JobLoop(PeriodicJob job, Runnable failureCounter, Alarm alarm, Duration net) {
+        this.alarm = alarm;
+        this.netNanos = net.toNanos();
+        this.wanted = true;
         this.job = job;
         this.failureCounter = failureCounter;
         this.failures = new FailureLog(LOG, "periodic job " + job.name());
@@ -52,27 +79,52 @@ final class JobLoop implements Runnable, PeriodicJob.Run {
 
     @Override
     public void run() {
-        while (awaitNextRun()) {
-            runOnce();
+        for (Task task = awaitTask(); task != Task.END; task = awaitTask()) {
+            if (task == Task.RUN) {
+                runOnce();
+            } else {
+                setAlarm();
+            }
         }
     }
 
-    @Override
-    public void repeatHere() {
+    /** Holds no lock while it calls the server, so that nobody who asks for a run has to wait. */
+    private void setAlarm() {
+        try {
+            alarm.set(noteAlarm(), this::ring);
+        } catch (Throwable e) {
+            LOG.log(System.Logger.Level.DEBUG, "the alarm of a job could not be set; its own thread runs it", e);
+        }
+    }
+
+    private synchronized long noteAlarm() {
+        alarmAt = nextRunAt;
+        return nextRunAt;
+    }
+
+    /** Runs the job in the calling thread, which has no transaction, if its time has come and no run is under way. */
+    private void ring() {
         if (beginHere()) {
             runOnce();
         }
     }
 
     private synchronized boolean beginHere() {
-        wanted = running || paused;
-        if (wanted || stopped) {
+        alarmAt = null;
+        if (running || paused || stopped || wanted || nextRunAt - System.nanoTime() > 0) {
+            notifyAll();
             return false;
         }
-        running = true;
-        lastSignAt = System.nanoTime();
+        begin();
         lentAt = lastSignAt;
         return true;
+    }
+
+    private void begin() {
+        wanted = false;
+        askedFor = null;
+        running = true;
+        lastSignAt = System.nanoTime();
     }
 
     private void runOnce() {
@@ -89,19 +141,33 @@ final class JobLoop implements Runnable, PeriodicJob.Run {
         planNextRun(end + (success ? pause : Math.max(pause, MIN_PAUSE_AFTER_FAILURE)));
     }
 
-    private synchronized boolean awaitNextRun() {
-        for (long left = nextRunAt - System.nanoTime(); (running || !isDue(left)) && !stopped; left = nextRunAt - System.nanoTime()) {
-            try {
-                TimeUnit.NANOSECONDS.timedWait(this, running || paused ? STUCK_AFTER : left);
-            } catch (InterruptedException e) {
-                LOG.log(System.Logger.Level.DEBUG, "only stop() ends a job", e);
+    private synchronized Task awaitTask() {
+        while (!stopped) {
+            long left = nextRunAt - System.nanoTime();
+            if (!running && isDue(left + netNanos)) {
+                begin();
+                requestsBegun = requests;
+                return Task.RUN;
+            }
+            if (running || paused) {
+                await(STUCK_AFTER);
+            } else if (alarm == null || alarmAt != null && alarmAt == nextRunAt) {
+                await(left + netNanos);
+            } else if (left > ALARM_LEAD) {
+                await(left - ALARM_LEAD);
+            } else {
+                return Task.SET_ALARM;
             }
         }
-        wanted = false;
-        running = true;
-        lastSignAt = System.nanoTime();
-        requestsBegun = requests;
-        return !stopped;
+        return Task.END;
+    }
+
+    private void await(long nanos) {
+        try {
+            TimeUnit.NANOSECONDS.timedWait(this, nanos);
+        } catch (InterruptedException e) {
+            LOG.log(System.Logger.Level.DEBUG, "only stop() ends a job", e);
+        }
     }
 
     private boolean isDue(long nanosLeft) {
@@ -109,7 +175,9 @@ final class JobLoop implements Runnable, PeriodicJob.Run {
     }
 
     private synchronized void planNextRun(long at) {
-        nextRunAt = at;
+        nextRunAt = askedFor != null && askedFor - at < 0 ? askedFor : at;
+        // what is overdue does not wait for the alarm
+        wanted |= nextRunAt - System.nanoTime() <= 0;
         running = false;
         lentAt = null;
         requestsServed = requestsBegun;
@@ -180,6 +248,22 @@ final class JobLoop implements Runnable, PeriodicJob.Run {
     public synchronized void repeat() {
         wanted = true;
         notifyAll();
+    }
+
+    @Override
+    public synchronized void repeatWithin(Duration time) {
+        if (time.isNegative() || time.isZero()) {
+            repeat();
+            return;
+        }
+        long at = System.nanoTime() + (time.compareTo(FAR) < 0 ? time : FAR).toNanos();
+        if (askedFor == null || at - askedFor < 0) {
+            askedFor = at;
+        }
+        if (!running && at - nextRunAt < 0) {
+            nextRunAt = at;
+            notifyAll();
+        }
     }
 
     /** For tests. Asks the current run to end, and waits for it. Until {@link #resume}, only {@link #runAndWait} runs the job. */

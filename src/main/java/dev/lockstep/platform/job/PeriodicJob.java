@@ -39,10 +39,10 @@ public interface PeriodicJob {
         void repeat();
 
         /**
-         * Runs the job in the calling thread, which has no transaction. If a run is under way, another follows it instead. What is left
-         * after two seconds goes to the job's own thread.
+         * Starts the next run after this time at the latest. Any thread may call it at any time, also while a transaction completes. A run
+         * that begins earlier takes its place, and must itself find out when the next one is needed.
          */
-        default void repeatHere() {
+        default void repeatWithin(Duration time) {
             repeat();
         }
     }

@@ -25,12 +25,13 @@ import java.util.concurrent.TimeUnit;
 /**
  * Runs every {@link PeriodicJob} in a thread of its own, from the start of the application until its end.
  *
- * <p>EJB timers and scheduled executors do not fit. Both follow the server's clock, which may be set back. A repetition that could not be
- * scheduled once is lost. Tasks that become due while the server is suspended are lost or logged as errors.
+ * <p>EJB timers and scheduled executors alone do not fit. Both follow the server's clock, which may be set back. A repetition that
+ * could not be scheduled once is lost. Tasks that become due while the server is suspended are lost or logged as errors. So a
+ * {@link ClockedJob} has both an EJB timer and a thread.
  */
 @Startup
 @Singleton
-@DependsOn("DatabaseMigration")
+@DependsOn({"DatabaseMigration", "TimerClock"})
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
 @TransactionManagement(TransactionManagementType.BEAN)
 public class PeriodicJobs {
@@ -42,6 +43,8 @@ public class PeriodicJobs {
     private Metrics metrics;
     @Inject
     private JobLoops started;
+    @Inject
+    private TimerClock clock;
     @Resource
     private ManagedThreadFactory threads;
 
@@ -73,7 +76,10 @@ public class PeriodicJobs {
         // Prometheus has a label job of its own, and renames ours
         String[] labels = {"job", job.name(), "periodic_job", job.name()};
         Counter failures = metrics.counter("lockstep.job.failures", "Failures of periodic jobs", labels);
-        JobLoop loop = new JobLoop(job, failures::increment);
+        String timer = Cell.current().name() + "/" + job.name();
+        JobLoop loop = job instanceof ClockedJob
+            ? new JobLoop(job, failures::increment, (due, ring) -> clock.set(timer, due, Cell.bind(ring)))
+            : new JobLoop(job, failures::increment);
         metrics.gauge("lockstep.job.success.age.seconds", "Time since a periodic job last succeeded",
             loop::secondsSinceSuccess, labels);
         metrics.gauge("lockstep.job.duration.seconds", "How long its last successful run took", loop::lastSeconds, labels);

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -144,7 +143,7 @@ class JobLoopTest {
         loop.pause();
         continued.clear();
         loop.repeat();
-        loop.repeatHere();
+        loop.repeatWithin(Duration.ofNanos(1));
         loop.runAndWait();
         loop.runAndWait();
         assertEquals(List.of(true, true), continued);
@@ -211,35 +210,5 @@ class JobLoopTest {
         }
         assertFalse(loop.isStuck(System.nanoTime() + SIX_MINUTES));
         assertTrue(loop.isStuck(System.nanoTime() + TimeUnit.HOURS.toNanos(2)));
-    }
-
-    @Test
-    void runsInTheThreadOfACallerButNeverTwiceAtOnce() {
-        List<Thread> ran = new ArrayList<>();
-        loop = new JobLoop(new Job(Duration.ofDays(1), run -> {
-            ran.add(Thread.currentThread());
-            run.repeatHere();
-        }), failures::incrementAndGet);
-        loop.repeatHere();
-        loop.stop();
-        loop.repeatHere();
-        assertEquals(List.of(Thread.currentThread()), ran);
-    }
-
-    @Test
-    void aLongRunInTheThreadOfACallerGoesOnInThatOfTheJob() throws InterruptedException {
-        CountDownLatch runs = new CountDownLatch(2);
-        loop = new JobLoop(new Job(Duration.ofDays(1), run -> {
-            runs.countDown();
-            if (thread == null) {
-                thread = new Thread(loop);
-                thread.start();
-                Awaitility.await().pollInSameThread().until(() -> !run.continues());
-                assertEquals(1, runs.getCount());
-            }
-        }), failures::incrementAndGet);
-        loop.repeatHere();
-        await(runs);
-        assertEquals(0, failures.get());
     }
 }
