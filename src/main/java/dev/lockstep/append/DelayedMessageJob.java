@@ -3,6 +3,7 @@ package dev.lockstep.append;
 import dev.lockstep.message.DelayedMessage;
 import dev.lockstep.message.DelayedMessageRepository;
 import dev.lockstep.message.DelayedMessageRepository.Upcoming;
+import dev.lockstep.message.PartitionName;
 import dev.lockstep.platform.OwnThreads;
 import dev.lockstep.platform.batch.Lanes;
 import dev.lockstep.platform.database.DatabaseFailure;
@@ -16,8 +17,14 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -27,9 +34,13 @@ import org.jspecify.annotations.Nullable;
 /** Appends the delayed messages that are due, and runs again when the next one is. A partition that fails is left alone for a moment. */
 @NullMarked
 @ApplicationScoped
-public class DelayedMessageJob implements ClockedJob, Polled, DueMessages.Source<Upcoming> {
+public class DelayedMessageJob implements ClockedJob, Polled, DueMessages.Source<Upcoming>, Campaigns.Backlog<Upcoming> {
     private static final long MAX_PAUSE_MILLIS = 60_000;
     private static final long RETRY_MILLIS = 2000;
+    /** Partitions that are read at once beside a campaign. */
+    private static final int MAX_FOUND_BESIDE = 10_000;
+    /** For the time that a statement takes. The event of a later commit says how late it is. */
+    private static final Duration MARGIN = Duration.ofMillis(100);
 
     @Inject
     private DelayedMessageService service;
@@ -44,6 +55,7 @@ public class DelayedMessageJob implements ClockedJob, Polled, DueMessages.Source
 
     /** Instants are of {@link System#nanoTime()}. */
     private final Map<Long, Long> skippedUntil = new ConcurrentHashMap<>();
+    private final Campaigns<Upcoming> campaigns = new Campaigns<>(this, System::nanoTime);
     private volatile long pauseMillis = RETRY_MILLIS;
     private volatile long untilNextMillis;
     private volatile @Nullable Run latest;
@@ -59,7 +71,11 @@ public class DelayedMessageJob implements ClockedJob, Polled, DueMessages.Source
     }
 
     void follow(@Observes DelayedMessage.Added added) {
-        runWithin(added.left());
+        Duration left = added.left();
+        if (left.isNegative()) {
+            campaigns.lookBack(left.negated());
+        }
+        runWithin(left);
     }
 
     /** Finds the messages of other nodes, which may have died since. */
@@ -80,7 +96,7 @@ public class DelayedMessageJob implements ClockedJob, Polled, DueMessages.Source
     public void run(Run run) {
         latest = run;
         pauseMillis = RETRY_MILLIS; // if this run fails
-        DueMessages.appendAll(this, run, new SideBySide<>(lanes, threads, Upcoming::partitionId, Upcoming::messages));
+        DueMessages.appendAll(this, run, new SideBySide<>(lanes, threads, Upcoming::partitionId, Upcoming::messages), campaigns);
         pauseMillis = Math.min(untilNextMillis, skippedUntil.isEmpty() ? MAX_PAUSE_MILLIS : RETRY_MILLIS);
     }
 
@@ -98,8 +114,54 @@ public class DelayedMessageJob implements ClockedJob, Polled, DueMessages.Source
     }
 
     @Override
+    public Object queueOf(Upcoming due) {
+        return due.queueId();
+    }
+
+    @Override
+    public int messagesOf(Upcoming due) {
+        return due.messages();
+    }
+
+    @Override
+    public Campaigns.Page<Upcoming> dueBeside(List<Upcoming> leftOut, Optional<Instant> from) {
+        return transactions.call(() -> {
+            Instant now = repository.now();
+            List<Upcoming> due =
+                repository.dueBeside(from.orElse(Instant.EPOCH), leftOut.stream().map(Upcoming::queueId).toList(), MAX_FOUND_BESIDE);
+            return new Campaigns.Page<>(divide(due), (due.isEmpty() ? now : due.get(0).dueAt()).minus(MARGIN));
+        });
+    }
+
+    /** Divides partitions into batches of one tenant each. A partition is in as many of them as it takes to append its messages. */
+    static List<List<Upcoming>> divide(List<Upcoming> due) {
+        List<List<Upcoming>> batches = new ArrayList<>();
+        for (List<Upcoming> ofTenant : due.stream().collect(Collectors.groupingBy(Upcoming::tenant)).values()) {
+            Deque<Upcoming> left = new ArrayDeque<>(ofTenant);
+            while (!left.isEmpty()) {
+                int partitions = Math.min(left.size(), DelayedMessageRepository.MAX_MESSAGES);
+                int share = DelayedMessageRepository.shareOf(partitions);
+                List<Upcoming> batch = new ArrayList<>();
+                while (batch.size() < partitions) {
+                    Upcoming one = left.remove();
+                    batch.add(one.with(Math.min(share, one.messages())));
+                    if (one.messages() > share) {
+                        left.add(one.with(one.messages() - share));
+                    }
+                }
+                batches.add(batch);
+            }
+        }
+        batches.sort(Comparator.comparing(batch -> batch.get(0).dueAt()));
+        return batches;
+    }
+
+    @Override
     public boolean append(List<Upcoming> due) {
-        transactions.retry(() -> service.append(due.get(0).tenant(), due.stream().map(Upcoming::name).toList()));
+        List<PartitionName> names = due.stream().filter(one -> !skippedUntil.containsKey(one.partitionId())).map(Upcoming::name).toList();
+        if (!names.isEmpty()) {
+            transactions.retry(() -> service.append(due.get(0).tenant(), names));
+        }
         return true;
     }
 

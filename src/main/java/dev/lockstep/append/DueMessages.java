@@ -7,7 +7,6 @@ import dev.lockstep.platform.error.StoppedBean;
 import dev.lockstep.platform.job.PeriodicJob.Run;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
@@ -68,18 +67,25 @@ public final class DueMessages {
 
     /** Appends until nothing is due. Returns false if it stops earlier because others have locked what is. */
     public static <T> boolean appendAll(Source<T> source, Run run) {
-        return appendAll(source, run, (due, work) -> work.test(due));
-    }
-
-    /** The same for a source that several threads may use. */
-    public static <T> boolean appendAll(Source<T> source, Run run, SideBySide<T> lanes) {
-        return appendAll(source, run, lanes::run);
-    }
-
-    private static <T> boolean appendAll(Source<T> source, Run run, BiPredicate<List<List<T>>, Predicate<List<List<T>>>> lanes) {
         AtomicBoolean isOver = new AtomicBoolean();
+        return appendPages(source, page -> appendInOrder(source, page, run, isOver), isOver);
+    }
+
+    /** The same for a source that several threads may use, and whose queues take turns with campaigns. */
+    public static <T> boolean appendAll(Source<T> source, Run run, SideBySide<T> lanes, Campaigns<T> campaigns) {
+        AtomicBoolean isOver = new AtomicBoolean();
+        Predicate<List<List<T>>> work = slice -> lanes.run(slice, batches -> appendInOrder(source, batches, run, isOver));
+        try {
+            return appendPages(source, page -> campaigns.handOut(page, lanes.batchesOfASlice(), work, isOver::get), isOver);
+        } finally {
+            campaigns.end();
+        }
+    }
+
+    /** Only a whole page without progress counts as locked: a slice of it may have been appended out of turn. */
+    private static <T> boolean appendPages(Source<T> source, Predicate<List<List<T>>> append, AtomicBoolean isOver) {
         for (List<List<T>> due = source.due(); !due.isEmpty(); due = source.due()) {
-            boolean wentOn = lanes.test(due, batches -> appendInOrder(source, batches, run, isOver));
+            boolean wentOn = append.test(due);
             if (isOver.get() || !wentOn) {
                 return isOver.get();
             }

@@ -30,6 +30,11 @@ public final class SideBySide<T> {
         this.messages = messages;
     }
 
+    /** So many batches are well worth starting the lanes for. */
+    int batchesOfASlice() {
+        return 4 * lanes.most();
+    }
+
     /** Gives each lane its parts of the batches, and returns whether any work returned true. Waits for all, also if one fails. */
     boolean run(List<List<T>> batches, Predicate<List<List<T>>> work) {
         int wanted = Math.min(lanes.most(), batches.stream().flatMap(List::stream).mapToInt(messages).sum() / MIN_MESSAGES_OF_A_LANE);

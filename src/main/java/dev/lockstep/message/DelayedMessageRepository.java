@@ -13,6 +13,8 @@ import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.security.PayloadCipher;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.DELETE;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -51,7 +53,7 @@ public class DelayedMessageRepository extends PipelineRepository {
         where p.ctid = newest.place and not p.has_delayed""".formatted(Newest.of("lockstep.partition", "id", "a.id"));
     /** The test of {@code encrypted} keeps a plan for an empty table from reading and sorting the whole primary key. */
     private static final String FIRST = """
-        select p.id, q.tenant, q.name as queue, p.name as partition, f.messages,
+        select p.id, p.queue_id, q.tenant, q.name as queue, p.name as partition, f.messages, f.due_at,
           ceil(extract(epoch from f.due_at - statement_timestamp()) * 1000)::bigint as millis
         from (select partition_id, min(due_at) as due_at, count(*) filter (where due_at <= statement_timestamp()) as messages
               from (select d.partition_id, d.due_at from lockstep.delayed_message d
@@ -61,6 +63,20 @@ public class DelayedMessageRepository extends PipelineRepository {
         cross join lateral %s p
         cross join lateral (select * from lockstep.queue where id = p.queue_id offset 0) q
         order by f.due_at""".formatted(Newest.of("lockstep.partition", "id", "f.partition_id"));
+    /** A campaign in few partitions costs few lookups, because the messages are grouped first. */
+    private static final String BESIDE = """
+        select p.id, p.queue_id, q.tenant, q.name as queue, p.name as partition, f.messages, f.due_at, 0 as millis
+        from (select partition_id, min(due_at) as due_at, count(*) as messages
+              from (select d.partition_id, d.due_at from lockstep.delayed_message d
+                    where d.due_at at time zone 'UTC' >= ?::timestamptz at time zone 'UTC'
+                      and d.due_at at time zone 'UTC' <= statement_timestamp() at time zone 'UTC' and d.encrypted in (true, false)
+                    order by d.due_at at time zone 'UTC' offset 0) d
+              group by partition_id) f
+        cross join lateral %s p
+        cross join lateral (select * from lockstep.queue where id = p.queue_id offset 0) q
+        where p.queue_id <> all (?)
+        order by f.due_at
+        limit ?""".formatted(Newest.narrow("lockstep.partition", "id", "f.partition_id", "id", "queue_id", "name"));
     private static final String DUE = "select partition_id, due_at, " + AttributesRepository.WAITING_COLUMNS + """
         from (select d.*, coalesce(sum(octet_length(d.payload) + octet_length(d.transaction_id) + coalesce(octet_length(d.headers), 0))
                   over (order by d.due_at, d.message_id rows between unbounded preceding and 1 preceding), 0) as before
@@ -92,7 +108,10 @@ public class DelayedMessageRepository extends PipelineRepository {
     private static final String CANCEL = "delete from lockstep.delayed_message" + ONE;
 
     /** A partition whose first delayed message is due in so many milliseconds, and how many of those that were read are due now. */
-    public record Upcoming(long partitionId, UUID tenant, PartitionName name, long millis, int messages) {
+    public record Upcoming(long partitionId, long queueId, UUID tenant, PartitionName name, Instant dueAt, long millis, int messages) {
+        public Upcoming with(int count) {
+            return new Upcoming(partitionId, queueId, tenant, name, dueAt, millis, count);
+        }
     }
 
     /** A message whose delay has ended. */
@@ -131,9 +150,23 @@ public class DelayedMessageRepository extends PipelineRepository {
 
     /** Adds the statement that finds the partitions of the messages that are due first, in that order. */
     public Rows<Upcoming> first(Pipeline pipeline, int messages, List<Long> skipped) {
-        return pipeline.query(FIRST, row -> new Upcoming(row.getLong("id"), Columns.uuid(row, "tenant"),
-            new PartitionName(row.getString("queue"), row.getString("partition")), row.getLong("millis"), row.getInt("messages")),
-            SqlArray.bigints(skipped), messages);
+        return pipeline.query(FIRST, DelayedMessageRepository::upcoming, SqlArray.bigints(skipped), messages);
+    }
+
+    /** The partitions with messages that have become due since an instant, the longest due first, without those of some queues. */
+    public List<Upcoming> dueBeside(Instant from, List<Long> queueIds, int partitions) {
+        return select(BESIDE, DelayedMessageRepository::upcoming, from, SqlArray.bigints(queueIds), partitions).list();
+    }
+
+    private static Upcoming upcoming(ResultSet row) throws SQLException {
+        return new Upcoming(row.getLong("id"), row.getLong("queue_id"), Columns.uuid(row, "tenant"),
+            new PartitionName(row.getString("queue"), row.getString("partition")), Columns.instant(row, "due_at"), row.getLong("millis"),
+            row.getInt("messages"));
+    }
+
+    /** How many messages a transaction takes from each of so many partitions. */
+    public static int shareOf(int partitions) {
+        return 1 + MAX_MESSAGES / Math.max(1, partitions);
     }
 
     /** The first messages of locked partitions that are due, in order. */
@@ -142,7 +175,7 @@ public class DelayedMessageRepository extends PipelineRepository {
         locked.partitions().forEach((name, partition) -> names.put(partition.id(), name));
         return select(DUE, row -> new Due(row.getLong("partition_id"), Columns.instant(row, "due_at"),
             AttributesRepository.waiting(row, Objects.requireNonNull(names.get(row.getLong("partition_id"))), null)),
-            SqlArray.bigints(names.keySet()), 1 + MAX_MESSAGES / Math.max(1, names.size()), MAX_BYTES).list();
+            SqlArray.bigints(names.keySet()), shareOf(names.size()), MAX_BYTES).list();
     }
 
     public void delete(Pipeline pipeline, List<Due> all) {

@@ -37,6 +37,10 @@ final class HeldDestinations {
         return held.values().stream().map(Held::example).toList();
     }
 
+    boolean isEmpty() {
+        return held.isEmpty();
+    }
+
     /** The timers for other partitions. */
     List<Due> others(List<Due> due) {
         return held.isEmpty() ? due

@@ -1,5 +1,6 @@
 package dev.lockstep.timer;
 
+import dev.lockstep.append.Campaigns;
 import dev.lockstep.append.DueMessages;
 import dev.lockstep.append.DueMessages.Scope;
 import dev.lockstep.append.SideBySide;
@@ -33,6 +34,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -42,13 +44,17 @@ import java.util.stream.Collectors;
  * alone, and then each timer.
  */
 @ApplicationScoped
-public class TimerFiring implements ClockedJob, Polled, DueMessages.Source<Due> {
+public class TimerFiring implements ClockedJob, Polled, DueMessages.Source<Due>, Campaigns.Backlog<Due> {
     /** If no timer is known to be due earlier. */
     private static final Duration PAUSE = Duration.ofSeconds(10);
     /** {@link #read} finds timers that are due later. */
     private static final long NEXT_READ_NANOS = TimeUnit.SECONDS.toNanos(1);
     /** Names of timers that are read at once. Their payloads are not. */
     private static final int MAX_FOUND = 50_000;
+    /** The same beside a campaign, where several searches may have a page each. */
+    private static final int MAX_FOUND_BESIDE = 10_000;
+    /** The same in a run that must end after a moment. */
+    private static final int MAX_FOUND_BRIEFLY = 2000;
     /** While all due timers are blocked, the pause is so many times as long as the search that passes them. */
     private static final int PAUSE_PER_SEARCH = 10;
     /** Timers of one transaction. */
@@ -81,6 +87,7 @@ public class TimerFiring implements ClockedJob, Polled, DueMessages.Source<Due> 
     private AfterCommit afterCommit;
 
     private final HeldDestinations held = new HeldDestinations();
+    private final Campaigns<Due> campaigns = new Campaigns<>(this, System::nanoTime);
     /** Whether the oldest due timers are locked. There may be more of them than a search returns. */
     private volatile boolean passesLocked;
     private Retries retries;
@@ -132,7 +139,7 @@ public class TimerFiring implements ClockedJob, Polled, DueMessages.Source<Due> 
     public void run(Run run) {
         latest = run;
         pause = Duration.ofMillis(retries.transientMillis()); // if this run fails
-        if (isOn() && !DueMessages.appendAll(this, run, new SideBySide<>(lanes, threads, Due::destination, timer -> 1))) {
+        if (isOn() && !DueMessages.appendAll(this, run, new SideBySide<>(lanes, threads, Due::destination, this::messagesOf), campaigns)) {
             // another server, or a call that changes them, has locked the timers that are due
             passesLocked = true;
             ringAfterTick(0);
@@ -151,9 +158,13 @@ public class TimerFiring implements ClockedJob, Polled, DueMessages.Source<Due> 
 
     @Override
     public List<List<Due>> due() {
+        if (!held.isEmpty()) {
+            // what was found before may follow timers that were passed over
+            campaigns.searchAgain();
+        }
         List<Due> passed = held.refresh();
         boolean isBlocked = passesLocked || !passed.isEmpty();
-        Found found = search(isBlocked ? 1 : MAX_FOUND);
+        Found found = search(isBlocked ? 1 : mostFound());
         passesLocked = false;
         List<Due> due = isBlocked && !found.due().isEmpty() ? free(found.due().get(0), passed) : found.due();
         if (due.isEmpty()) {
@@ -162,10 +173,30 @@ public class TimerFiring implements ClockedJob, Polled, DueMessages.Source<Due> 
         return divide(due);
     }
 
+    private int mostFound() {
+        return latest.isBrief() ? MAX_FOUND_BRIEFLY : MAX_FOUND;
+    }
+
+    @Override
+    public Object queueOf(Due timer) {
+        return Map.entry(timer.tenant(), timer.key().queue());
+    }
+
+    @Override
+    public int messagesOf(Due timer) {
+        return 1;
+    }
+
+    @Override
+    public Campaigns.Page<Due> dueBeside(List<Due> leftOut, Optional<Instant> from) {
+        Found found = transactions.call(() -> repository.searchBeside(from.orElse(searchFrom), leftOut, MAX_FOUND_BESIDE));
+        return new Campaigns.Page<>(divide(found.due()), startAfter(found));
+    }
+
     /** The timers that can fire although others are blocked. This search costs more, so it ends once the oldest timer is free. */
     private List<Due> free(Due oldest, List<Due> passed) {
         long start = System.nanoTime();
-        List<Due> free = transactions.call(() -> repository.searchFree(oldest.dueAt(), passed, MAX_FOUND));
+        List<Due> free = transactions.call(() -> repository.searchFree(oldest.dueAt(), passed, mostFound()));
         passesLocked = !free.contains(oldest);
         if (free.isEmpty()) {
             ringAfterTick(PAUSE_PER_SEARCH * (System.nanoTime() - start));
@@ -190,7 +221,7 @@ public class TimerFiring implements ClockedJob, Polled, DueMessages.Source<Due> 
                     runWithin(Duration.ZERO);
                 }
             } else {
-                searchFrom = found.now().minus(MARGIN);
+                searchFrom = startAfter(found);
                 ringForNext(found);
             }
         };
@@ -205,10 +236,16 @@ public class TimerFiring implements ClockedJob, Polled, DueMessages.Source<Due> 
             searchesAll = false;
             searchedAllAt = System.nanoTime();
             searchFrom = EARLIEST;
+            campaigns.searchAgain();
         }
         Found found = transactions.call(() -> repository.search(searchFrom, limit));
-        searchFrom = (found.due().isEmpty() ? found.now() : found.due().get(0).dueAt()).minus(MARGIN);
+        searchFrom = startAfter(found);
         return found;
+    }
+
+    /** Where the next search begins. */
+    private static Instant startAfter(Found found) {
+        return (found.due().isEmpty() ? found.now() : found.due().get(0).dueAt()).minus(MARGIN);
     }
 
     /**
@@ -318,6 +355,7 @@ public class TimerFiring implements ClockedJob, Polled, DueMessages.Source<Due> 
             long left = due - System.nanoTime();
             if (left < -MARGIN.toNanos()) {
                 searchesAll = true;
+                campaigns.lookBack(Duration.ofNanos(-left));
             }
             if (left < NEXT_READ_NANOS) {
                 runWithin(Duration.ofNanos(left));

@@ -55,6 +55,14 @@ public class TimerFiringRepository extends PipelineRepository {
         order by t.due_at
         limit ?""";
 
+    private static final String BESIDE = """
+        select t.tenant, t.queue_name, t.timer_key, t.partition_name, t.due_at, octet_length(t.payload) as bytes
+        from lockstep.timer t
+        where t.due_at >= ? and t.due_at <= (select clock_timestamp()) and t.waits_for is null
+          and (t.tenant, t.queue_name) not in (select * from unnest(?::uuid[], ?::text[]) as campaign (a, b))
+        order by t.due_at
+        limit ?""";
+
     /** Only a lock tells whether another transaction has one. These end with the search. */
     private static final String FREE = """
         select t.tenant, t.queue_name, t.timer_key, t.partition_name, t.due_at, octet_length(t.payload) as bytes
@@ -157,6 +165,13 @@ public class TimerFiringRepository extends PipelineRepository {
         Rows<Found> next = pipeline.query(NEXT, row -> new Found(Columns.instant(row, "now"), Columns.longOrNull(row, "micros"), List.of()));
         Rows<Due> due = pipeline.query(DUE, TimerFiringRepository::due, from, limit);
         return () -> new Found(next.list().get(0).now(), next.list().get(0).microsUntilNext(), due.list());
+    }
+
+    /** Searches due timers that are not for the queue of one of the given ones. Does not look for the next timer. */
+    Found searchBeside(Instant from, List<Due> leftOut, int limit) {
+        Instant now = now();
+        return new Found(now, null, select(BESIDE, TimerFiringRepository::due, from, SqlArray.uuids(leftOut, Due::tenant),
+            SqlArray.texts(leftOut, one -> one.key().queue()), limit).list());
     }
 
     /** Searches due timers that nothing locks, and that are not for the partition of one of the given ones. */

@@ -229,6 +229,11 @@ final class JobLoop implements Runnable, PeriodicJob.Run {
         return paused && requestsBegun == requestsServed;
     }
 
+    @Override
+    public synchronized boolean isBrief() {
+        return lentAt != null;
+    }
+
     private synchronized boolean handsOver() {
         boolean isLate = lentAt != null && System.nanoTime() - lentAt > MAX_LENT;
         wanted |= isLate;

@@ -35,6 +35,11 @@ public interface PeriodicJob {
          */
         void failed(String what, Throwable why);
 
+        /** Whether the run has the thread of a timeout. It is then told to end after a moment, so it should not read far ahead. */
+        default boolean isBrief() {
+            return false;
+        }
+
         /** Starts the next run at once, or after the current one. Any thread may call it at any time. */
         void repeat();
 
