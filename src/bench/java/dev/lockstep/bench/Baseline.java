@@ -22,6 +22,9 @@ final class Baseline implements AutoCloseable {
         if (scenario instanceof DeepBacklogScenario deep) {
             return deep.measureBeside(own, bench);
         }
+        if (scenario instanceof ByTurns turns) {
+            return turns.measureBeside(own, bench);
+        }
         Scenario twin = Scenarios.all().stream().filter(other -> other.name().equals(scenario.name())).findFirst().orElseThrow();
         return scenario instanceof ClosedLoop loop ? loop.measure(own, bench, ((ClosedLoop) twin).sides()) : scenario.measure(own);
     }

@@ -37,6 +37,9 @@ final class Scenarios {
         all.add(new ClosedLoop("step-50", true, 8, 50, new StepComparison("step-50", 1, true, false, 4)));
         all.add(new WakeScenario());
         all.add(new TimersScenario());
+        for (LatenessScenario.Kind kind : LatenessScenario.Kind.values()) {
+            all.add(new LatenessScenario(kind));
+        }
         all.add(new ClosedLoop("fan-out", true, 2 * GROUPS, new PopAckComparison("fan-out", GROUPS, 10)));
         all.addAll(JobScenario.all());
         // after jobs-queues, in whose queues it leaves messages
@@ -61,6 +64,10 @@ final class Scenarios {
         all.add(new GrowthScenario("old-snapshot", "no snapshot", Growths::snapshot));
         all.add(new GrowthScenario("stored", "few stored", Growths::stored));
         all.add(new OldQueueScenario("old-queue"));
+        for (boolean hasReaders : new boolean[] {false, true}) {
+            all.add(new CampaignScenario(true, hasReaders));
+            all.add(new CampaignScenario(false, hasReaders));
+        }
         // last, because their trigger stays
         all.add(new ClosedLoop("lanes-push", false, CLIENTS_OF_LANES, new LanesComparison(new PushComparison("lanes-push", 1, CLIENTS_OF_LANES))));
         all.add(new ClosedLoop("lanes-step", false, CLIENTS_OF_LANES, new LanesComparison(new StepComparison("lanes-step", 1, false, false, 7))));
