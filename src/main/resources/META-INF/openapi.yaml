@@ -552,6 +552,12 @@ paths:
         - {name: name, in: path, required: true, description: Of the schedule in the code, schema: {type: string}, example: reminders}
         - {name: instance, in: query, required: true, description: A UUID that the instance chooses at its start, schema: {type: string},
           example: 7c9e6679-7425-40de-944b-e07fc1f90ae7}
+        - name: former
+          in: query
+          description: >-
+            A schedule that the application's code no longer has; may be repeated. A new schedule begins paused if exactly one of them is paused
+            and has its application, queue, partition and group.
+          schema: {type: array, items: {type: string}}
       requestBody: {$ref: '#/components/requestBodies/Schedule'}
       responses:
         '200': {$ref: '#/components/responses/Schedule'}
@@ -2870,6 +2876,18 @@ components:
             properties:
               schedules: {type: array, items: {$ref: '#/components/schemas/Schedule'}}
               next: {type: [string, 'null'], description: 'What the next page sends as `after`; null if none follow'}
+              abandoned:
+                type: array
+                description: 'The schedules of all pages that code has declared, and that still run although no instance holds them; absent without any'
+                items:
+                  type: object
+                  required: [name, queue, consumerGroup, declaredBy, advice]
+                  properties:
+                    name: {type: string}
+                    queue: {type: string}
+                    consumerGroup: {type: [string, 'null'], description: The group that it was declared for; null if that is not known}
+                    declaredBy: {type: [string, 'null'], description: The deployment; null for an application outside the server}
+                    advice: {type: string, description: What has happened and what to do}
     ScheduleDeleted:
       description: The schedule is gone
       content: {application/json: {schema: {type: object, required: [success, name], properties: {success: {const: true}, name: {type: string}}}}}

@@ -1,20 +1,34 @@
 // What is pushed again and again.
 import { ask } from './actions.js'
-import { encode, path } from './api.js'
+import { encode, now, path } from './api.js'
 import { duration, group, moment, NO_GROUP, number, relative } from './format.js'
 import { editable, textOf } from './json-text.js'
 import { to } from './route.js'
 import { badge, cell, empty, heading, html, icon, mark, named, nothing, repeat, when } from './ui.js'
 
 const LIMIT = 50
+/** The handlers of a node that has been silent for so many milliseconds have ended with it. */
+const SILENT = 30_000
 
-export const load = ({ get, query }) => get(path('api/v1/schedules', { after: query.after, limit: LIMIT }))
+export async function load({ get, query }) {
+  const page = await get(path('api/v1/schedules', { after: query.after, limit: LIMIT }))
+  const running = page.abandoned ? await readers(get) : []
+  const feeds = one => running.some(reader => reader.queue === one.queue && [null, reader.consumerGroup].includes(one.consumerGroup))
+  return { ...page, abandoned: page.abandoned?.filter(feeds) ?? [] }
+}
+
+/** The handlers that run, and the consumers that wait or work. */
+async function readers(get) {
+  const { workers, waitingPops } = await get('api/v1/workers')
+  const busy = await get('api/v1/analytics/worker-metrics')
+  return [...workers.filter(one => one.started && now() - Date.parse(one.reportedAt) < SILENT), ...waitingPops, ...busy.workers]
+}
 
 const address = (name, action) => `api/v1/schedules/${encode(name)}${action ? `/${action}` : ''}`
 const next = answer => answer.nextRuns.length ? `The next run is ${relative(answer.nextRuns[0])}.` : answer.paused ? 'It is paused.' : 'It does not run any more.'
 
-/** The server knows the name of a handler's deployment, but only the leases of a Spring application. */
-const declarer = one => one.declaredBy?.split('.').at(-1) ?? 'an application'
+/** The server knows the name of a handler's deployment. A Spring application gives its own in a header. */
+const declarer = one => one.declaredBy ?? one.headers?.['lockstep.application'] ?? 'an application'
 
 const runNow = one => ask({
   title: html`Run ${named(one.name)} now?`, button: 'Run now', text: html`Its message goes to ${named(one.queue)} at once. The next run stays as it is.`,
@@ -72,7 +86,7 @@ const runs = one => one.paused ? badge('paused') : !one.nextRuns.length ? html`<
   : html`<details class="runs"><summary>${when(one.nextRuns[0])}</summary>${one.nextRuns.map(run => html`<small>${moment(run)}</small>`)}</details>`
 
 const table = (schedules, me) => html`<table class="rows"><thead><tr><th scope="col">Schedule</th><th scope="col">Runs</th><th scope="col">Queue</th><th scope="col">Next</th><th scope="col" class="n">Last</th><th scope="col"><span class="hidden">Actions</span></th></tr></thead>
-  <tbody>${repeat(schedules, one => one.name, one => html`<tr data-row><th scope="row">${named(one.name)}${one.declaredInCode ? html`<small title=${one.declaredBy ?? nothing}>declared by ${declarer(one)}</small>` : nothing}
+  <tbody>${repeat(schedules, one => one.name, one => html`<tr data-row><th scope="row">${named(one.name)}${one.declaredInCode ? html`<small>declared by ${declarer(one)}</small>` : nothing}
       ${one.lastError ? html`<small class="problem">${mark('failed')}${one.lastError}, ${number(one.attempts)} attempts</small>` : nothing}</th>
     <td data-label="Runs">${timing(one)}${one.overlap ? nothing : html`<small>once ${group(one.consumerGroup)} settled the last</small>`}
       ${one.leftOutSince ? html`<small class="warn">Skipping runs since ${moment(one.leftOutSince)}</small>` : nothing}</td>
@@ -81,10 +95,15 @@ const table = (schedules, me) => html`<table class="rows"><thead><tr><th scope="
     <td class="do">${me.mayOperate ? html`<button class="plain" @click=${() => runNow(one)}>Run now…</button>${one.paused ? html`<button class="plain" @click=${() => resume(one)}>Resume…</button>`
       : html`<button class="plain" @click=${() => pause(one)}>Pause…</button>`}<button class="plain" @click=${() => edit(one)}>Change…</button><button class="plain" @click=${() => remove(one)}>Delete…</button>` : nothing}</td></tr>`)}</tbody></table>`
 
+const warnings = (abandoned, me) => html`<ul class="attention">${repeat(abandoned, one => one.name, one => html`<li class="notice">${mark('notice')}
+  <div><h2>Abandoned<span> ${named(one.name)}</span></h2><p>${one.advice}</p></div>
+  ${me.mayOperate ? html`<button class="button" @click=${() => remove(one)}>Delete…</button>` : nothing}</li>`)}</ul>`
+
 const EXAMPLE = ['PUT', address('nightly'), { cron: '30 2 * * *', timeZone: 'Europe/Berlin', queue: 'reports', payload: { kind: 'nightly' } }]
 
-export function view({ schedules, next: following }, { query, me }) {
+export function view({ schedules, next: following, abandoned }, { query, me }) {
   return html`${heading('Schedules', { actions: me.mayOperate ? html`<button @click=${create}>${icon('schedules')}New schedule…</button>` : nothing })}
+    ${abandoned.length ? warnings(abandoned, me) : nothing}
     ${schedules.length ? table(schedules, me) : empty('No schedules', 'A schedule is a recurring job. Each run pushes one message, however many nodes there are.', EXAMPLE)}
     ${following || query.after ? html`<nav class="pages" aria-label="Pagination">${query.after ? html`<a class="button" href=${to(['schedules'])}>First page</a>` : nothing}
       ${following ? html`<a class="button" href=${to(['schedules'], { after: following })}>Next</a>` : nothing}</nav>` : nothing}`

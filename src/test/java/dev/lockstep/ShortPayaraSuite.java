@@ -16,6 +16,7 @@ import org.junit.platform.suite.api.Suite;
     "method:dev.lockstep.step.CallerEntitiesIT#commitOrRollBackWithTheStep",
     "method:dev.lockstep.worker.setup.InjectionIT#theInjectedLockstepJoinsTheTransaction",
     "method:dev.lockstep.worker.setup.ApplicationStartIT#theHandlersOfABeanWaitForAListener",
+    "method:dev.lockstep.worker.setup.NewVersionsIT#aModuleNameKeepsTheOwnerAndThePause",
     "method:dev.lockstep.consumer.HandlerConsumersIT#aFailureIsUndoneAndRetriedUpToTheLimit",
     "method:dev.lockstep.consumer.HandlerConsumersIT#anAbortEndsOneJobAndItsNeighboursCommitOnce",
     "method:dev.lockstep.consumer.HandlerConsumersIT#aFailedListCountsAgainstNoMessage",

@@ -405,8 +405,23 @@ public final class LockstepClient implements RemoteLockstep {
      * @return the schedule, which has another name if another application uses this one
      */
     public ScheduleState declareSchedule(String name, Recurrence when, Push message, UUID instance) {
+        return declareSchedule(name, when, message, instance, List.of());
+    }
+
+    /**
+     * The same for a schedule that may have been renamed. With a server of 1.8.0 or later, a new schedule begins paused if it replaces
+     * exactly one paused schedule of its application, queue, partition and group.
+     *
+     * @param former the names of schedules that the application's code no longer has
+     */
+    public ScheduleState declareSchedule(String name, Recurrence when, Push message, UUID instance, List<String> former) {
         NameChecks.checkSchedule(name, message);
-        return schedules.declare(name, when, message, instance);
+        return schedules.declare(name, when, message, instance, former);
+    }
+
+    /** The declared schedules that no instance holds; none before 1.8.0. The servers are asked as in {@link #checkHealth}. */
+    public List<AbandonedSchedule> abandonedSchedules() {
+        return schedules.abandoned();
     }
 
     /**

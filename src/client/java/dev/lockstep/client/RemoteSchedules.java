@@ -5,8 +5,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.lockstep.step.Push;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** The calls of a {@link LockstepClient} about schedules. */
@@ -16,8 +18,9 @@ record RemoteSchedules(RepeatableCalls calls) {
         return ScheduleState.of(calls.send("PUT", path(name), when.body(message).toString(), Duration.ZERO));
     }
 
-    ScheduleState declare(String name, Recurrence when, Push message, UUID instance) {
-        return ScheduleState.of(calls.send("PUT", declaration(name, instance), when.body(message).toString(), Duration.ZERO));
+    ScheduleState declare(String name, Recurrence when, Push message, UUID instance, Collection<String> former) {
+        String query = former.stream().map(one -> "&former=" + Calls.encoded(one)).collect(Collectors.joining());
+        return ScheduleState.of(calls.send("PUT", declaration(name, instance) + query, when.body(message).toString(), Duration.ZERO));
     }
 
     ScheduleState renew(String name, Recurrence when, Push message, UUID instance) {
@@ -36,6 +39,11 @@ record RemoteSchedules(RepeatableCalls calls) {
             after = page.path("next").textValue();
         }
         return all;
+    }
+
+    List<AbandonedSchedule> abandoned() {
+        JsonNode page = calls.askFirstToAnswer(server -> server.get("/api/v1/schedules?limit=1"));
+        return StepJson.stream(page.path("abandoned")).map(AbandonedSchedule::new).toList();
     }
 
     ScheduleState pause(String name, boolean paused) {

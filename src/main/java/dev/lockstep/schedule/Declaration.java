@@ -25,6 +25,12 @@ public record Declaration(ScheduleDefinition definition, @Nullable String deploy
         return definition.message().queue().equals(stored.queueName());
     }
 
+    /** Whether a schedule that the code no longer has may be this one under its earlier name. */
+    boolean maySucceed(Schedule former) {
+        return hasApplicationOf(former) && hasQueueOf(former) && definition.message().partition().equals(former.partitionName())
+            && definition.consumerGroup().equals(former.consumerGroup());
+    }
+
     /** Both the application and the queue must differ. If only one does, it may have been renamed. */
     boolean isAnotherJobThan(Schedule stored) {
         return application().isPresent() && stored.application().isPresent() && !hasApplicationOf(stored) && !hasQueueOf(stored);

@@ -8,10 +8,10 @@ import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -37,13 +37,26 @@ public class DeclarationService {
     public record Declared(Schedule schedule, List<String> warnings) {
     }
 
+    /** @param leavesFormer whether other nodes still lease schedules of a deployment's other versions */
+    public record Round(boolean leavesFormer, List<Declared> declared) {
+    }
+
     @Inject
     private ScheduleRepository schedules;
     @Inject
     private ScheduleService service;
 
-    /** Leases a schedule for an instance, and saves its definition if that is due. */
-    public Declared declare(Caller caller, CallRights rights, Declaration declaration) {
+    /**
+     * Leases a schedule for an instance, and saves its definition if that is due.
+     *
+     * @param formerNames of schedules that the instance's code no longer has
+     */
+    public Declared declare(Caller caller, CallRights rights, Declaration declaration, Collection<String> formerNames) {
+        return declareAfter(caller, rights, declaration,
+            formerNames.stream().distinct().flatMap(name -> schedules.find(caller.tenant(), name).stream()).toList());
+    }
+
+    private Declared declareAfter(Caller caller, CallRights rights, Declaration declaration, List<Schedule> former) {
         ScheduleDefinition definition = declaration.definition();
         rights.require(Right.OPERATE, definition.message().queue());
         Instant now = schedules.now();
@@ -51,9 +64,12 @@ public class DeclarationService {
         Optional<Schedule> stored = schedules.lock(caller.tenant(), name);
         stored.ifPresent(found -> rights.requireStored(Right.OPERATE, found.queueName(), "schedule"));
 
-        List<String> warnings = warning(caller.tenant(), declaration, name, stored, now).stream().toList();
+        List<String> warnings = new ArrayList<>(warning(caller.tenant(), declaration, name, stored, now).stream().toList());
         Schedule schedule = stored.filter(found -> !replaces(declaration, found, now))
             .orElseGet(() -> save(caller, rights, declaration, name));
+        if (stored.isEmpty() && declaration.isStart() && definition.paused() == null) {
+            takeOverPause(declaration, schedule, former, now).ifPresent(warnings::add);
+        }
         if (!name.equals(definition.name())) {
             schedule.declareAs(definition.name());
         }
@@ -62,6 +78,17 @@ public class DeclarationService {
             schedule.noteDeclarer(declaration.instance(), PRESENCE, now);
         }
         return new Declared(schedule, warnings);
+    }
+
+    /** Renaming a class must not end an operator's pause. Returns the warning if the new schedule is paused. */
+    private static Optional<String> takeOverPause(Declaration declaration, Schedule created, List<Schedule> former, Instant now) {
+        List<Schedule> paused = former.stream().filter(Schedule::isPaused).filter(declaration::maySucceed).toList();
+        if (paused.size() != 1) {
+            return Optional.empty();
+        }
+        created.pause(true, now);
+        return Optional.of("The schedule " + created.name() + " begins paused, because it replaces the paused schedule "
+            + paused.get(0).name() + " of the same queue, partition and group. Resume it if it is another job");
     }
 
     private static boolean replaces(Declaration declaration, Schedule stored, Instant now) {
@@ -117,8 +144,7 @@ public class DeclarationService {
         if (!name.equals(declared) && (declaration.isStart() || stored.isEmpty())) {
             return schedules.find(tenant, declared).map(other -> "The schedule " + declared + " is stored as " + name + ", because another"
                 + " application with another queue has declared that name too. Both run. If that application is gone, or was an earlier"
-                + " version of this one, remove its schedule with DELETE /api/v1/schedules/"
-                + URLEncoder.encode(declared, StandardCharsets.UTF_8).replace("+", "%20"));
+                + " version of this one, remove its schedule with " + AbandonedSchedule.deletionOf(declared));
         }
         if (stored.isEmpty() && !declaration.isStart()) {
             return Optional.of("The schedule " + name + " was deleted, and is created again because a running instance declares it");
@@ -130,12 +156,28 @@ public class DeclarationService {
 
     /** Deletes the schedules of a deployment's other versions, unless other nodes lease them. Returns whether any such are left. */
     public boolean deleteFormer(String deployment, Collection<String> currentNames, UUID instance) {
-        List<Schedule> former =
-            schedules.declaredBy(deployment).stream().filter(schedule -> !currentNames.contains(schedule.declaredName())).toList();
+        List<Schedule> former = lockFormer(deployment, currentNames);
         Instant now = schedules.now();
         former.forEach(schedule -> schedule.lease(instance, Duration.ZERO, now));
         former.stream().filter(schedule -> !schedule.isLeased(now)).forEach(schedules::remove);
         return former.stream().anyMatch(schedule -> schedule.isLeased(now));
+    }
+
+    /** Whether one of those is paused. */
+    public boolean hasPausedFormer(String deployment, Collection<String> currentNames) {
+        return lockFormer(deployment, currentNames).stream().anyMatch(Schedule::isPaused);
+    }
+
+    /** Deletes those and declares the current ones in one transaction, so that a pause cannot be lost in between. */
+    public Round replaceFormer(String deployment, List<Declaration> declarations, UUID instance) {
+        List<String> names = declarations.stream().map(declaration -> declaration.definition().name()).toList();
+        List<Schedule> former = lockFormer(deployment, names);
+        return new Round(deleteFormer(deployment, names, instance),
+            declarations.stream().map(one -> declareAfter(Caller.ANONYMOUS, CallRights.UNRESTRICTED, one, former)).toList());
+    }
+
+    private List<Schedule> lockFormer(String deployment, Collection<String> currentNames) {
+        return schedules.declaredBy(deployment).stream().filter(schedule -> !currentNames.contains(schedule.declaredName())).toList();
     }
 
     /** Ends the leases of a deployment's instance. The schedules go on running. */

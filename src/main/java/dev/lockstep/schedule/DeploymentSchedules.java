@@ -4,12 +4,13 @@ import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.LogText;
 import dev.lockstep.platform.security.CallRights;
 import dev.lockstep.platform.security.Caller;
-import dev.lockstep.schedule.DeclarationService.Declared;
+import dev.lockstep.schedule.DeclarationService.Round;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /** The schedules that one deployment declares on this node. Their leases keep other versions of the deployment from deleting them. */
@@ -27,11 +28,8 @@ final class DeploymentSchedules {
     private volatile boolean isUndeployed;
     private volatile long triedAt = System.nanoTime();
     private boolean isSaved;
-    private boolean mayHaveFormer = true;
-    private List<String> leased = List.of();
-
-    private record Round(boolean leavesFormer, List<Declared> declared) {
-    }
+    private volatile boolean mayHaveFormer = true;
+    private volatile List<String> leased = List.of();
 
     DeploymentSchedules(String deployment, List<ScheduleDefinition> definitions, DeclarationService service, Transactions transactions) {
         this.deployment = deployment;
@@ -43,6 +41,13 @@ final class DeploymentSchedules {
 
     void markUndeployed() {
         isUndeployed = true;
+    }
+
+    /** The schedules that the next round leases or deletes, as of now. */
+    Predicate<AbandonedSchedule> lookedAfter() {
+        boolean all = mayHaveFormer;
+        List<String> names = leased;
+        return schedule -> deployment.equals(schedule.declaredBy()) && (all || names.contains(schedule.name()));
     }
 
     /** Returns zero if the renewal is due. */
@@ -59,8 +64,8 @@ final class DeploymentSchedules {
         }
         if (!isSaved || isDue && !isUndeployed) {
             Round round = transactions.retry(this::declare);
-            mayHaveFormer = round.leavesFormer();
             leased = round.declared().stream().map(one -> one.schedule().name()).toList();
+            mayHaveFormer = round.leavesFormer();
             isSaved = true;
             round.declared().forEach(one -> one.warnings().forEach(text -> LOG.log(System.Logger.Level.WARNING, LogText.of(text))));
         }
@@ -74,9 +79,13 @@ final class DeploymentSchedules {
     }
 
     private Round declare() {
-        boolean leavesFormer =
-            mayHaveFormer && service.deleteFormer(deployment, definitions.stream().map(ScheduleDefinition::name).toList(), instance);
-        return new Round(leavesFormer, definitions.stream().map(definition -> new Declaration(definition, deployment, instance, !isSaved))
-            .map(declaration -> service.declare(Caller.ANONYMOUS, CallRights.UNRESTRICTED, declaration)).toList());
+        List<String> names = definitions.stream().map(ScheduleDefinition::name).toList();
+        List<Declaration> declarations = definitions.stream().map(one -> new Declaration(one, deployment, instance, !isSaved)).toList();
+        if (!isSaved && !names.isEmpty() && service.hasPausedFormer(deployment, names)) {
+            return service.replaceFormer(deployment, declarations, instance);
+        }
+        boolean leavesFormer = mayHaveFormer && service.deleteFormer(deployment, names, instance);
+        return new Round(leavesFormer,
+            declarations.stream().map(one -> service.declare(Caller.ANONYMOUS, CallRights.UNRESTRICTED, one, List.of())).toList());
     }
 }

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -97,6 +98,11 @@ public class ScheduleJob implements ClockedJob, Polled {
         } catch (RuntimeException e) {
             System.getLogger(ScheduleJob.class.getName()).log(System.Logger.Level.DEBUG, "The leases of schedules are left to expire", e);
         }
+    }
+
+    /** The schedules that a deployment of this node is about to lease or to delete, as of now. */
+    Predicate<AbandonedSchedule> lookedAfter() {
+        return declared.values().stream().map(DeploymentSchedules::lookedAfter).reduce(any -> false, Predicate::or);
     }
 
     void wake(@Observes ScheduleService.Replanned event) {

@@ -1,5 +1,6 @@
 package dev.lockstep.schedule;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.database.Transactions;
@@ -31,6 +32,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 
 /** {@code /api/v1/schedules}: messages that are pushed again and again. */
@@ -50,6 +52,8 @@ public class ScheduleResource {
     @Inject
     private ScheduleRepository repository;
     @Inject
+    private AbandonedScheduleRepository abandoned;
+    @Inject
     private CurrentCaller caller;
     @Inject
     private Transactions transactions;
@@ -60,8 +64,10 @@ public class ScheduleResource {
      * A page of schedules, in byte order of their names.
      *
      * @param next what the next page sends as {@code after}; null if none follow
+     * @param abandoned of all pages
      */
-    public record SchedulePage(List<ScheduleView> schedules, String next) {
+    public record SchedulePage(List<ScheduleView> schedules, String next,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AbandonedSchedule> abandoned) {
     }
 
     public record LeaseBody(UUID instance, Long seconds) {
@@ -75,8 +81,11 @@ public class ScheduleResource {
     public SchedulePage list(@QueryParam("after") String after, @QueryParam("limit") String limit) {
         String start = Parameters.name(after);
         int rows = (int) Math.max(1, Math.min(Parameters.number("limit", limit, MAX_PAGE), MAX_PAGE));
-        List<Schedule> found = transactions.call(() -> repository.list(caller.get().tenant(), start == null ? "" : start, rows + 1));
-        return new SchedulePage(found.stream().limit(rows).map(Schedule::view).toList(), found.size() > rows ? found.get(rows - 1).name() : null);
+        return transactions.call(() -> {
+            List<Schedule> found = repository.list(caller.get().tenant(), start == null ? "" : start, rows + 1);
+            return new SchedulePage(found.stream().limit(rows).map(Schedule::view).toList(),
+                found.size() > rows ? found.get(rows - 1).name() : null, abandoned.of(caller.get().tenant()));
+        });
     }
 
     @GET
@@ -122,8 +131,10 @@ public class ScheduleResource {
     @Path("{name: [^/]+}/declaration")
     @RequiredLevel(AccessLevel.READ_WRITE)
     @QueueFrom(Source.CODE)
-    public ScheduleView declare(@Encoded @PathParam("name") String name, @QueryParam("instance") String instance, byte[] body) {
-        return declare(new Declaration(ScheduleDefinition.parse(Names.ofSegment(name), body), null, instanceOf(instance), true));
+    public ScheduleView declare(@Encoded @PathParam("name") String name, @QueryParam("instance") String instance,
+            @QueryParam("former") List<String> former, byte[] body) {
+        return declare(new Declaration(ScheduleDefinition.parse(Names.ofSegment(name), body), null, instanceOf(instance), true),
+            former.stream().map(Parameters::name).filter(Objects::nonNull).toList());
     }
 
     /** Renews that declaration. Not audited: each instance calls it periodically. */
@@ -132,11 +143,11 @@ public class ScheduleResource {
     @RequiredLevel(AccessLevel.READ_WRITE)
     @QueueFrom(Source.CODE)
     public ScheduleView renew(@Encoded @PathParam("name") String name, @QueryParam("instance") String instance, byte[] body) {
-        return declare(new Declaration(ScheduleDefinition.parse(Names.ofSegment(name), body), null, instanceOf(instance), false));
+        return declare(new Declaration(ScheduleDefinition.parse(Names.ofSegment(name), body), null, instanceOf(instance), false), List.of());
     }
 
-    private ScheduleView declare(Declaration declaration) {
-        DeclarationService.Declared declared = transactions.retry(() -> declarations.declare(caller.get(), caller.rights(), declaration));
+    private ScheduleView declare(Declaration declaration, List<String> former) {
+        DeclarationService.Declared declared = transactions.retry(() -> declarations.declare(caller.get(), caller.rights(), declaration, former));
         declared.warnings().forEach(Warnings::add);
         return declared.schedule().view();
     }

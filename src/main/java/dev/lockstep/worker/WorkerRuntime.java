@@ -13,6 +13,7 @@ import dev.lockstep.platform.metrics.ConnectionPool;
 import dev.lockstep.pop.ReleaseRetries;
 import dev.lockstep.pull.Pulls;
 import dev.lockstep.queue.IgnoredBackoffWarning;
+import dev.lockstep.schedule.AbandonedScheduleWarning;
 import dev.lockstep.schedule.ScheduleDefinition;
 import dev.lockstep.schedule.ScheduleJob;
 import dev.lockstep.worker.spi.DeployedHandler;
@@ -78,6 +79,8 @@ public class WorkerRuntime extends HandlerHost {
     @Inject
     private ScheduleJob scheduling;
     @Inject
+    private AbandonedScheduleWarning abandonedSchedules;
+    @Inject
     private DeclaredQueues declared;
     @Inject
     private IgnoredBackoffWarning ignoredBackoff;
@@ -104,6 +107,8 @@ public class WorkerRuntime extends HandlerHost {
     /** Runs before the handlers of this deployment are found. */
     void start(@Observes @Priority(Interceptor.Priority.APPLICATION) @Initialized(ApplicationScoped.class) Object started) {
         if (Cell.current().isFirst()) {
+            abandonedSchedules.follow(() -> all().stream().filter(worker -> worker.isStarted() && worker.hasApplicationStarted())
+                .map(Worker::plan).map(plan -> new AbandonedScheduleWarning.Reader(plan.name(), plan.queue(), plan.group())).toList());
             open();
         }
     }

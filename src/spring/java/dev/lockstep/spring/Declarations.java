@@ -2,8 +2,10 @@ package dev.lockstep.spring;
 
 import dev.lockstep.client.CallFailedException;
 import dev.lockstep.client.LockstepClient;
+import dev.lockstep.spring.ListenerDiscovery.Listener;
 import java.net.HttpURLConnection;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +30,9 @@ final class Declarations implements AutoCloseable {
     private final AttributeResolver attributes;
     private final DeclaredQueues queues;
     private final DeclaredSchedules schedules;
+    private final AbandonedScheduleWarning abandoned;
+    /** Null if the application has no listeners. */
+    private volatile @Nullable Collection<Listener> running;
     private final Thread later = new Thread(this::finish, "lockstep-queues");
     private volatile @Nullable RuntimeException failure;
 
@@ -37,6 +42,7 @@ final class Declarations implements AutoCloseable {
         this.attributes = new AttributeResolver(beans.factory());
         this.queues = new DeclaredQueues(client);
         this.schedules = new DeclaredSchedules(client, beans, environment);
+        this.abandoned = new AbandonedScheduleWarning(client, schedules::holds);
         later.setDaemon(true);
     }
 
@@ -47,6 +53,11 @@ final class Declarations implements AutoCloseable {
         if (!queues.isDone() && absence() == null) {
             sendIfAvailable(queues::declare);
         }
+    }
+
+    /** Warns of abandoned schedules that feed these listeners. The collection is a view of those that run. */
+    void watch(Collection<Listener> listeners) {
+        running = listeners;
     }
 
     /** Throws if the server refuses something. If it is away, this goes on in the background. */
@@ -116,12 +127,22 @@ final class Declarations implements AutoCloseable {
                     }
                 }
             }
-            while (schedules.maintain()) {
+            while (maintain()) {
                 Thread.sleep(RENEWAL.toMillis());
             }
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Returns false when there will be nothing more to do. */
+    boolean maintain() {
+        boolean goesOn = schedules.maintain();
+        Collection<Listener> listeners = running;
+        if (listeners != null) {
+            abandoned.check(List.copyOf(listeners));
+        }
+        return goesOn || listeners != null;
     }
 
     /** Why the queues are not declared yet. */

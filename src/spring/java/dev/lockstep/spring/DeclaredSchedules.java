@@ -7,6 +7,7 @@ import dev.lockstep.client.ScheduleState;
 import dev.lockstep.step.Json;
 import dev.lockstep.step.Push;
 import dev.lockstep.worker.spi.Scheduled;
+import java.net.HttpURLConnection;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -38,7 +39,7 @@ final class DeclaredSchedules {
     private static final String DECLARATION = "lockstep.declaration";
     private static final Duration LEASE = Duration.ofMinutes(5);
     /** A server before 1.5.0, or a gateway in front of a newer one, answers an unknown route with one of these statuses. */
-    private static final Set<Integer> UNKNOWN_ROUTE = Set.of(400, 401, 403, 404, 405, 501);
+    static final Set<Integer> UNKNOWN_ROUTE = Set.of(400, 401, 403, 404, 405, 501);
 
     private final LockstepClient client;
     private final ApplicationBeans beans;
@@ -115,27 +116,49 @@ final class DeclaredSchedules {
         return schedules.isEmpty();
     }
 
+    synchronized boolean holds(String storedName) {
+        return leased.containsValue(storedName);
+    }
+
     synchronized void declare() {
+        List<ScheduleState> paused = pausedFormer();
         schedules.forEach((name, schedule) -> {
             try {
-                declare(name, schedule);
+                declare(name, schedule, paused.stream().filter(former -> former.message().queue().equals(schedule.message().queue()))
+                    .map(ScheduleState::name).toList());
             } catch (CallFailedException e) {
                 throw refusal(schedule.type(), e);
             }
         });
     }
 
-    private void declare(String name, Schedule schedule) {
-        declareIfSupported(name, schedule).ifPresentOrElse(stored -> leased.put(name, stored.name()), () -> {
+    /** The paused schedules that have left the code. The server hands the pause on if one of them was only renamed. */
+    private List<ScheduleState> pausedFormer() {
+        try {
+            return schedules.isEmpty() || application().isEmpty() ? List.of()
+                : client.schedules().stream().filter(stored -> stored.paused() && isFormer(stored) && !isDisabled(stored)).toList();
+        } catch (RuntimeException e) {
+            if (e instanceof CallFailedException failed && failed.status() == HttpURLConnection.HTTP_UNAVAILABLE) {
+                throw new IllegalStateException("the schedules cannot be read: " + e.getMessage(), e);
+            }
+            // a token may allow a declaration but not the list
+            LOG.debug("The schedules cannot be read", e);
+            return List.of();
+        }
+    }
+
+    private void declare(String name, Schedule schedule, List<String> former) {
+        declareIfSupported(name, schedule, former).ifPresentOrElse(stored -> leased.put(name, stored.name()), () -> {
             client.schedule(name, schedule.when(), schedule.message());
             renewOnOlderServer(name, schedule);
         });
     }
 
     /** Empty on an older server, and with a test's mock of the client, which returns null. */
-    private Optional<ScheduleState> declareIfSupported(String name, Schedule schedule) {
+    private Optional<ScheduleState> declareIfSupported(String name, Schedule schedule, List<String> former) {
         try {
-            return Optional.ofNullable(client.declareSchedule(name, schedule.when(), schedule.message(), instance));
+            return Optional.ofNullable(former.isEmpty() ? client.declareSchedule(name, schedule.when(), schedule.message(), instance)
+                : client.declareSchedule(name, schedule.when(), schedule.message(), instance, former));
         } catch (CallFailedException e) {
             if (!UNKNOWN_ROUTE.contains(e.status())) {
                 throw e;

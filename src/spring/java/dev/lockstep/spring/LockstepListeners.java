@@ -42,6 +42,9 @@ public final class LockstepListeners implements SmartInitializingSingleton, Smar
     public synchronized void afterSingletonsInstantiated() {
         if (!LockstepRecording.isIn(discovery.beans().factory())) {
             listeners = discovery.listeners();
+            if (!listeners.isEmpty()) {
+                declarations.watch(consumers.keySet());
+            }
             declarations.declare();
         }
     }

@@ -429,6 +429,7 @@ class ConsoleIT implements AfterAnOutage, QueueJobs, QueueStates, TrueToTheData,
         browser.press("Pause");
         browser.awaitText("#results", "Paused");
         assertTrue(broker.http().get(path).json().get("paused").asBoolean());
+        browser.awaitText("tr", "Resume…");
         pressAt(schedule, "Resume…");
         browser.press("Resume");
         browser.awaitText("#results", "The next run is");

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
@@ -220,6 +221,32 @@ interface TrueToTheData {
         pressAtSchedule(name, "Delete…");
         assertTrue(texts("dialog").toString().contains("recreates the schedule"));
         http.delete(path);
+    }
+
+    @Test
+    default void namesTheWholeOwnerAndWarnsOfAnAbandonedScheduleThatIsRead() {
+        Broker broker = Broker.ofTestServer();
+        String name = Broker.unique("0");
+        broker.http().put("/api/v1/schedules/" + name, Map.of("cron", "@yearly", "queue", name, "payload", 1));
+        TestDatabase.ofTestServer().execute("update lockstep.schedule set declared_by = 'shop-1.0/shop-1.0' where name = ?", name);
+        Browser browser = browser();
+        browser.wide("light");
+        try {
+            browser.open("#/schedules");
+            browser.awaitText("tr", "declared by shop-1.0/shop-1.0");
+            assertFalse(texts(".attention li").toString().contains(name));
+
+            CompletableFuture<Http.Response> pop = broker.popAsync(name, "wait=true&timeout=60000");
+            Awaitility.await().until(() -> broker.waitingPops(name) == 1);
+            browser.open("#/schedules");
+            browser.awaitText(".attention li", "DELETE /api/v1/schedules/" + name);
+            browser.awaitText(".attention li", "<module-name>");
+            look("abandoned-schedule");
+            broker.push(name, "p", null, 1);
+            pop.join();
+        } finally {
+            broker.http().delete("/api/v1/schedules/" + name);
+        }
     }
 
     @Test

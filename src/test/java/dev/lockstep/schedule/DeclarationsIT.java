@@ -11,12 +11,14 @@ import dev.lockstep.testing.Http;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.TestDatabase;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
@@ -150,6 +152,52 @@ class DeclarationsIT {
         pass(301);
 
         assertTrue(new Instance("billing", 1).start().at("/warnings/0").asText().contains("is taken over with its pause"));
+    }
+
+    @Test
+    void aNewScheduleTakesThePauseOfItsOnlyPredecessor() {
+        declare("-a", Map.of("paused", true), "");
+        declare("-b", Map.of("paused", true), "");
+        declare("-running", Map.of(), "");
+
+        JsonNode renamed = declare("-renamed", Map.of(), "-a -a -running -missing");
+        assertTrue(renamed.get("paused").asBoolean());
+        assertEquals(0, renamed.get("nextRuns").size());
+        assertTrue(renamed.at("/warnings/0").asText().contains("begins paused, because it replaces the paused schedule " + name + "-a"));
+        assertEquals(List.of(), Stream.of(declare("-added", Map.of(), ""), declare("-of-two", Map.of(), "-a -b"),
+            declare("-running", Map.of(), "-a"), declare("-told", Map.of("paused", false), "-a"),
+            declare("-queue", Map.of("queue", name + "2"), "-a"), declare("-partition", Map.of("partition", "p"), "-a"),
+            declare("-group", Map.of("overlap", false, "consumerGroup", "g"), "-a"),
+            declare("-owner", Map.of("headers", Map.of("lockstep.application", "billing")), "-a"))
+            .filter(one -> one.get("paused").asBoolean()).toList());
+    }
+
+    @Test
+    void onlyADeclaredScheduleThatRunsWithoutALeaseIsAbandoned() {
+        checked(http.put("/api/v1/schedules/" + name + "-plain", Map.of("cron", "@yearly", "queue", name, "payload", 1)));
+        new Instance("shop", 1).start();
+        pass(290);
+        assertEquals(List.of(), abandoned());
+
+        pass(11);
+        assertEquals(1, abandoned().size());
+        assertTrue(abandoned().get(0).matches(".* of shop .*DELETE /api/v1/schedules/" + name + ".*spring.application.name.*"));
+
+        checked(http.post("/api/v1/schedules/" + name + "/pause", null));
+        assertEquals(List.of(), abandoned());
+    }
+
+    private List<String> abandoned() {
+        return checked(http.get("/api/v1/schedules?limit=1")).path("abandoned").findValuesAsText("advice").stream()
+            .filter(advice -> advice.contains(name)).toList();
+    }
+
+    private JsonNode declare(String suffix, Map<String, Object> fields, String former) {
+        Map<String, Object> body =
+            new HashMap<>(Map.of("cron", "@yearly", "queue", name, "payload", 1, "headers", Map.of("lockstep.application", "shop")));
+        body.putAll(fields);
+        return checked(http.put("/api/v1/schedules/" + name + suffix + "/declaration?instance=" + UUID.randomUUID()
+            + former.replaceAll(" ?(\\S+)", "&former=" + name + "$1"), body));
     }
 
     @Test

@@ -1,8 +1,10 @@
 package dev.lockstep.spring;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,15 +18,18 @@ import dev.lockstep.testing.Broker;
 import dev.lockstep.testkit.TestedLockstep;
 import dev.lockstep.worker.spi.Message;
 import dev.lockstep.worker.spi.Scheduled;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.dao.DataAccessException;
-import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -138,9 +143,53 @@ class SpringSchedulesIT extends OnSharedServer {
         }
     }
 
+    @SpringTest(BootVersion.THREE)
+    void aRenamedClassKeepsThePause() {
+        try {
+            client.schedule(name + "-former", Recurrence.everySeconds(3600).withoutOverlap("g"), Push.to(name, 1).partition("north")
+                .header("lockstep.application", name).header("lockstep.declaration", "com.example.FormerName"));
+            client.pauseSchedule(name + "-former", true);
+            try (ConfigurableApplicationContext context = application.start(Reports.class)) {
+                assertEquals(List.of(name + "-report"), schedulesAfterRenewal(context));
+                JsonNode stored = Broker.ofTestServer().http().get("/api/v1/schedules/" + name + "-report").json();
+                assertTrue(stored.get("paused").asBoolean());
+                assertTrue(stored.get("lastRunAt").isNull());
+            }
+        } finally {
+            schedules().forEach(client::deleteSchedule);
+        }
+    }
+
+    @SpringTest(BootVersion.THREE)
+    void aListenerIsWarnedOfAScheduleThatNobodyHolds() {
+        UUID older = UUID.randomUUID();
+        Push run = Push.to(name, 1).header("lockstep.application", "earlier name");
+        Recurrence yearly = Recurrence.everySeconds(31_536_000);
+        client.declareSchedule(name + "-left", yearly, run, older);
+        client.declareSchedule(name + "-of-others", yearly.withoutOverlap("others"), run, older);
+        PrintStream console = System.out;
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        Supplier<List<String>> logged =
+            () -> log.toString(UTF_8).lines().filter(line -> line.contains("The listener") && line.contains(name)).toList();
+        System.setOut(new PrintStream(log, true, UTF_8));
+        try (ConfigurableApplicationContext context = application.start(Reports.class)) {
+            renew(context);
+            assertEquals(List.of(), logged.get());
+
+            Stream.of("-left", "-of-others").forEach(suffix -> client.leaseSchedule(name + suffix, older, Duration.ZERO));
+            renew(context);
+            assertEquals(3, schedulesAfterRenewal(context).size());
+            assertLinesMatch(List.of(".* of earlier name .*DELETE /api/v1/schedules/" + name + "-left.*spring.application.name.*"),
+                logged.get());
+        } finally {
+            System.setOut(console);
+            schedules().forEach(client::deleteSchedule);
+        }
+    }
+
     /** Does now what an instance does periodically. */
     static void renew(ConfigurableApplicationContext instance) {
-        ((DeclaredSchedules) ReflectionTestUtils.getField(instance.getBean(Declarations.class), "schedules")).maintain();
+        instance.getBean(Declarations.class).maintain();
     }
 
     private List<String> schedulesAfterRenewal(ConfigurableApplicationContext instance) {

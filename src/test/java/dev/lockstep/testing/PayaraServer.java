@@ -86,6 +86,15 @@ public final class PayaraServer {
         }
     }
 
+    /** Deploys an application without naming it, unlike Arquillian. */
+    public void deploy(Path archive) {
+        asadmin("deploy", archive.toString());
+    }
+
+    public void undeploy(String application) {
+        asadmin("undeploy", application);
+    }
+
     /** Gives Lockstep's pool one more JNDI name. */
     public void nameThePool(String jndiName) {
         asadmin("create-jdbc-resource", "--connectionpoolid", "LockstepPool", jndiName);
