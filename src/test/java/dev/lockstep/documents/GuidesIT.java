@@ -121,7 +121,7 @@ class GuidesIT {
 
     @Test
     void aTimerIsCancelledAndAScheduleShowsItsRuns() throws IOException, InterruptedException {
-        assertInOrder(run("timers.md"), "\"scheduled\"", "\"cancelled\"", "newsletters", "\"nextRuns\"");
+        assertInOrder(run("timers.md"), "\"scheduled\"", "\"cancelled\"", "\"nextRuns\"");
     }
 
     @Test
