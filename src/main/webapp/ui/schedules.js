@@ -86,7 +86,7 @@ const runs = one => one.paused ? badge('paused') : !one.nextRuns.length ? html`<
   : html`<details class="runs"><summary>${when(one.nextRuns[0])}</summary>${one.nextRuns.map(run => html`<small>${moment(run)}</small>`)}</details>`
 
 const table = (schedules, me) => html`<table class="rows"><thead><tr><th scope="col">Schedule</th><th scope="col">Runs</th><th scope="col">Queue</th><th scope="col">Next</th><th scope="col" class="n">Last</th><th scope="col"><span class="hidden">Actions</span></th></tr></thead>
-  <tbody>${repeat(schedules, one => one.name, one => html`<tr data-row><th scope="row">${named(one.name)}${one.declaredInCode ? html`<small>declared by ${declarer(one)}</small>` : nothing}
+  <tbody>${repeat(schedules, one => one.name, one => html`<tr data-row><th scope="row">${named(one.name)}${one.declaredInCode ? html`<small class="owner">declared by ${declarer(one)}</small>` : nothing}
       ${one.lastError ? html`<small class="problem">${mark('failed')}${one.lastError}, ${number(one.attempts)} attempts</small>` : nothing}</th>
     <td data-label="Runs">${timing(one)}${one.overlap ? nothing : html`<small>once ${group(one.consumerGroup)} settled the last</small>`}
       ${one.leftOutSince ? html`<small class="warn">Skipping runs since ${moment(one.leftOutSince)}</small>` : nothing}</td>
