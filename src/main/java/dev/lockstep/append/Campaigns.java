@@ -40,7 +40,7 @@ public final class Campaigns<T> {
     static final long BEGINS_AFTER = TimeUnit.MILLISECONDS.toNanos(200);
     /** Campaigns may alternate at the head. */
     static final long ENDS_AFTER = TimeUnit.SECONDS.toNanos(1);
-    /** A search may pass the whole campaign, so it rests for this long, or twice as long as it took. */
+    /** A line rests this long after a search. If searches keep passing the campaign, it rests twice as long as one takes. */
     static final long REST = TimeUnit.MILLISECONDS.toNanos(400);
     /** How long a slice should take. That depends on the size of its messages, and on whether they spread over lanes. */
     static final long TURN = TimeUnit.MILLISECONDS.toNanos(150);
@@ -128,6 +128,7 @@ public final class Campaigns<T> {
         private int slice = 1;
         private Optional<Instant> from;
         private @Nullable Long restsUntil;
+        private long lastSearchNanos;
         private @Nullable Line behind;
 
         Line(int number, Optional<Instant> from) {
@@ -176,7 +177,8 @@ public final class Campaigns<T> {
             long start = nanos.getAsLong();
             Page<T> page = backlog.dueBeside(leftOut, from);
             long end = nanos.getAsLong();
-            restsUntil = end + Math.max(REST, 2 * (end - start));
+            restsUntil = end + Math.max(REST, 2 * Math.min(lastSearchNanos, end - start));
+            lastSearchNanos = end - start;
             batches = new ArrayDeque<>(page.batches());
             from = Optional.of(page.next());
         }

@@ -126,10 +126,10 @@ public class DelayedMessageJob implements ClockedJob, Polled, DueMessages.Source
     @Override
     public Campaigns.Page<Upcoming> dueBeside(List<Upcoming> leftOut, Optional<Instant> from) {
         return transactions.call(() -> {
-            Instant now = repository.now();
+            Instant settled = repository.now().minus(MARGIN);
             List<Upcoming> due =
                 repository.dueBeside(from.orElse(Instant.EPOCH), leftOut.stream().map(Upcoming::queueId).toList(), MAX_FOUND_BESIDE);
-            return new Campaigns.Page<>(divide(due), (due.isEmpty() ? now : due.get(0).dueAt()).minus(MARGIN));
+            return new Campaigns.Page<>(divide(due), due.stream().findFirst().map(Upcoming::dueAt).filter(settled::isAfter).orElse(settled));
         });
     }
 

@@ -63,7 +63,7 @@ public class DelayedMessageRepository extends PipelineRepository {
         cross join lateral %s p
         cross join lateral (select * from lockstep.queue where id = p.queue_id offset 0) q
         order by f.due_at""".formatted(Newest.of("lockstep.partition", "id", "f.partition_id"));
-    /** A campaign in few partitions costs few lookups, because the messages are grouped first. */
+    /** A campaign in few partitions costs few lookups, because the messages are grouped first. Many are quicker in the index's order. */
     private static final String BESIDE = """
         select p.id, p.queue_id, q.tenant, q.name as queue, p.name as partition, f.messages, f.due_at, 0 as millis
         from (select partition_id, min(due_at) as due_at, count(*) as messages
@@ -71,7 +71,7 @@ public class DelayedMessageRepository extends PipelineRepository {
                     where d.due_at at time zone 'UTC' >= ?::timestamptz at time zone 'UTC'
                       and d.due_at at time zone 'UTC' <= statement_timestamp() at time zone 'UTC' and d.encrypted in (true, false)
                     order by d.due_at at time zone 'UTC' offset 0) d
-              group by partition_id) f
+              group by partition_id order by partition_id) f
         cross join lateral %s p
         cross join lateral (select * from lockstep.queue where id = p.queue_id offset 0) q
         where p.queue_id <> all (?)

@@ -42,6 +42,7 @@ class CampaignsTest implements DueMessages.Source<CampaignsTest.Row>, Campaigns.
     private Set<String> locked = Set.of();
     private int ids;
     private int pages;
+    private int rowsSearchedInAMilli = Integer.MAX_VALUE;
 
     record Row(String queue, long dueAt, int id) {
     }
@@ -75,6 +76,27 @@ class CampaignsTest implements DueMessages.Source<CampaignsTest.Row>, Campaigns.
         assertTrue(pages <= 4, pages + " pages");
         assertTrue(searches.size() <= millis / 400 + 1, searches::toString);
         assertEquals(2, searches.stream().filter(from -> from.toEpochMilli() <= 1).count(), "only these pass the campaign");
+    }
+
+    @Test
+    void aSlowFirstSearchDelaysTimeoutsOnlyOnce() {
+        rowsSearchedInAMilli = 100;
+        add(CAMPAIGN, i -> "campaign");
+        List<Row> timeouts = IntStream.range(0, 20).mapToObj(i -> add("orders", 1 + i * 250L)).toList();
+
+        appendAll();
+        timeouts.forEach(row -> assertLateAtMost(Math.max(600, 1900 - row.dueAt()), row));
+    }
+
+    @Test
+    void searchesThatStaySlowLeaveTheCampaignMostOfTheTime() {
+        rowsSearchedInAMilli = 100;
+        add(CAMPAIGN, i -> "campaign");
+        add("orders", 0);
+        locked = Set.of("orders");
+
+        appendAll();
+        assertTrue(millis <= 16_000, "the campaign alone takes 10,000 ms, and took " + millis);
     }
 
     @ParameterizedTest
@@ -192,9 +214,11 @@ class CampaignsTest implements DueMessages.Source<CampaignsTest.Row>, Campaigns.
         Instant start = from.orElse(Instant.EPOCH);
         searches.add(start);
         Set<String> queues = leftOut.stream().map(Row::queue).collect(Collectors.toSet());
-        List<Row> due = table.tailSet(new Row("", start.toEpochMilli(), -1)).stream().takeWhile(row -> row.dueAt() <= millis)
-            .filter(row -> !queues.contains(row.queue())).limit(10_000).toList();
-        return new Campaigns.Page<>(batches(due), Instant.ofEpochMilli(due.isEmpty() ? millis : due.get(0).dueAt()));
+        long now = millis;
+        List<Row> read = table.tailSet(new Row("", start.toEpochMilli(), -1)).stream().takeWhile(row -> row.dueAt() <= now).toList();
+        millis += read.size() / rowsSearchedInAMilli;
+        List<Row> due = read.stream().filter(row -> !queues.contains(row.queue())).limit(10_000).toList();
+        return new Campaigns.Page<>(batches(due), Instant.ofEpochMilli(due.isEmpty() ? now : due.get(0).dueAt()));
     }
 
     private static List<List<Row>> batches(List<Row> due) {
