@@ -341,7 +341,7 @@
                     <includes combine.children="append">
                       <include>CallerEntitiesIT, QuickstartIT, UndoneWorkIT, ApplicationSetupIT, HandlerConsumersIT, MessagingOnPayara</include>
                       <include>ConsumerTimeoutsIT, InjectionIT, PeakLoadIT, LargerPoolOnPayara, WebApplicationsOnPayara</include>
-                      <include>ApplicationStartIT, NewVersionsIT, JsonHabitsIT, StaticClientBeforeRelease</include>
+                      <include>ApplicationStartIT, NewVersionsIT, JsonHabitsIT, StaticClientBeforeRelease, ServerProgramsOnPayara</include>
                     </includes>
                     <classpathDependencyExcludes>
                       <classpathDependencyExclude>org.wildfly.arquillian:*</classpathDependencyExclude>

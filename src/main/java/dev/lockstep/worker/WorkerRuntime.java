@@ -9,6 +9,7 @@ import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.deployment.ApplicationStart;
+import dev.lockstep.platform.deployment.PayaraSessions;
 import dev.lockstep.platform.metrics.ConnectionPool;
 import dev.lockstep.pop.ReleaseRetries;
 import dev.lockstep.pull.Pulls;
@@ -226,6 +227,11 @@ public class WorkerRuntime extends HandlerHost {
     private static void logStart(List<Worker> workers) {
         workers.stream().filter(worker -> worker.isStarted() && worker.hasApplicationStarted()).map(Worker::plan).forEach(plan ->
             LOG.log(System.Logger.Level.INFO, "The handler {0} handles messages of the queue {1}", plan.name(), plan.queue()));
+    }
+
+    @Override
+    protected void flushOnPayara(ClassLoader application) {
+        PayaraSessions.flush(application);
     }
 
     @Override

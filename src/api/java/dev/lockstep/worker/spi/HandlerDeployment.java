@@ -16,10 +16,6 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Inject;
-import jakarta.transaction.InvalidTransactionException;
-import jakarta.transaction.SystemException;
-import jakarta.transaction.Transaction;
-import jakarta.transaction.TransactionManager;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -60,8 +56,6 @@ public abstract class HandlerDeployment implements Workers {
     @Inject
     @Any
     private Instance<RequestContextController> requests;
-    /** Payara's; null on other servers. */
-    private TransactionManager payara;
     /** Of the instances of handlers, which end with the deployment. */
     private final Queue<CreationalContext<?>> creations = new ConcurrentLinkedQueue<>();
 
@@ -105,18 +99,9 @@ public abstract class HandlerDeployment implements Workers {
         }
         // not injected: not every server does that for a class outside the deployment, such as one in the library folder of a Payara domain
         ContextService contexts = InitialContext.doLookup("java:comp/DefaultContextService");
-        payara = payaraTransactions();
         List<DeployedHandler> handlers = handlers(contexts);
         DataSourceAdvice.give(this, beanClasses(beans), !handlers.isEmpty());
         HandlerHost.enter(this, handlers);
-    }
-
-    private static TransactionManager payaraTransactions() {
-        try {
-            return InitialContext.doLookup("java:appserver/TransactionManager");
-        } catch (NamingException onAnotherServer) {
-            return null;
-        }
     }
 
     /** The deployment is about to stop, so its handlers stop first. */
@@ -239,7 +224,7 @@ public abstract class HandlerDeployment implements Workers {
 
     /**
      * Runs code with the class loader, the naming context and a request context of this deployment, in the transaction of the calling thread.
-     * Calls at the same time have a proxy each: Payara keeps the transaction in the proxy's context, so they would get each other's connections.
+     * Calls at the same time have a proxy each: its controller knows only one request, and Payara changes its context in each call.
      */
     @SuppressWarnings("unchecked")
     private Executor context(ContextService contexts) {
@@ -262,23 +247,10 @@ public abstract class HandlerDeployment implements Workers {
     private void inRequest(RequestContextController request, Runnable code) {
         boolean opened = request.activate();
         try {
-            enterTransaction();
-            code.run();
-        } catch (SystemException | InvalidTransactionException e) {
-            throw new IllegalStateException(e);
+            PayaraInvocation.runCall(code);
         } finally {
             if (opened) {
                 request.deactivate();
-            }
-        }
-    }
-
-    /** Tells Payara's context of this call about the thread's transaction. Otherwise connections that the handler opens would not be in it. */
-    private void enterTransaction() throws SystemException, InvalidTransactionException {
-        if (payara != null) {
-            Transaction transaction = payara.suspend();
-            if (transaction != null) {
-                payara.resume(transaction);
             }
         }
     }

@@ -75,8 +75,8 @@ public final class HandlerRegistration implements AutoCloseable {
             throw new IllegalArgumentException("a handler with a group selects by where");
         }
         HandlerRegistration registration = new HandlerRegistration(type);
-        HandlerHost.enter(registration.deployment,
-            List.of(new DeployedHandler(type, all, null, handler, null, new NoObservers<>(), context)));
+        HandlerHost.enter(registration.deployment, List.of(new DeployedHandler(type, all, null, handler, null, new NoObservers<>(),
+            code -> context.execute(() -> PayaraInvocation.runCall(code)))));
         return registration;
     }
 

@@ -22,7 +22,6 @@ final class Generator {
     private enum Fact {
         IN_TRANSACTION,
         IN_HANDLERS_TRANSACTION,
-        IN_EJB,
         MAY_USE_USER_TRANSACTION,
         /** WildFly forbids the UserTransaction here, even to an EJB that manages its transactions. */
         IN_TRANSACTIONAL_METHOD,
@@ -48,7 +47,7 @@ final class Generator {
         Set<Fact> facts = switch (entry) {
             case SERVLET, REGULAR_HANDLER -> EnumSet.of(Fact.MAY_USE_USER_TRANSACTION);
             case HANDLER, BRIEF_HANDLER -> EnumSet.of(Fact.IN_TRANSACTION, Fact.IN_HANDLERS_TRANSACTION);
-            case MESSAGE_DRIVEN_BEAN -> EnumSet.of(Fact.IN_TRANSACTION, Fact.IN_EJB);
+            case MESSAGE_DRIVEN_BEAN -> EnumSet.of(Fact.IN_TRANSACTION);
         };
         return new Program(entry, generator.body(facts, 0));
     }
@@ -69,13 +68,7 @@ final class Generator {
     }
 
     private Statement block(Set<Fact> facts, int depth) {
-        List<Word> words = blocks(facts);
-        if (ProgramsArchive.ON_PAYARA && facts.contains(Fact.IN_EJB)) {
-            // Payara would keep connections in the EJB's transaction
-            words.removeIf(word -> word == Word.REQUIRES_NEW || word == Word.NOT_SUPPORTED
-                || word == Word.REQUIRED && !facts.contains(Fact.IN_TRANSACTION));
-        }
-        Word word = any(words);
+        Word word = any(blocks(facts));
         return new Statement(word, body(inside(word, facts), depth + 1));
     }
 
@@ -101,7 +94,7 @@ final class Generator {
     private static Set<Fact> inside(Word word, Set<Fact> outside) {
         boolean joins = (word == Word.REQUIRED || word == Word.EJB_REQUIRED) && outside.contains(Fact.IN_TRANSACTION);
         Set<Fact> facts = EnumSet.copyOf(outside);
-        Set<Fact> kept = joins ? outside : Set.of(Fact.IN_TRANSACTIONAL_METHOD, Fact.IN_EJB);
+        Set<Fact> kept = joins ? outside : Set.of(Fact.IN_TRANSACTIONAL_METHOD);
         // begin() takes in one open connection, if that belongs to no transaction
         boolean mayBegin = outside.contains(Fact.MAY_USE_USER_TRANSACTION) && !outside.contains(Fact.HOLDS_CONNECTION);
         switch (word) {
@@ -113,11 +106,11 @@ final class Generator {
                 facts.remove(Fact.MAY_USE_USER_TRANSACTION);
                 facts.add(Fact.IN_TRANSACTION);
             }
-            case EJB_REQUIRED, EJB_REQUIRES_NEW -> replace(facts, kept, Fact.IN_TRANSACTION, Fact.IN_EJB);
+            case EJB_REQUIRED, EJB_REQUIRES_NEW -> replace(facts, kept, Fact.IN_TRANSACTION);
             case REQUIRED, REQUIRES_NEW -> replace(facts, kept, Fact.IN_TRANSACTION, Fact.IN_TRANSACTIONAL_METHOD);
-            case EJB_BEAN_MANAGED -> replace(facts, kept, Fact.MAY_USE_USER_TRANSACTION, Fact.IN_EJB);
-            case EJB_NOT_SUPPORTED -> replace(facts, kept, Fact.IN_EJB);
-            case NOT_SUPPORTED -> replace(facts, mayBegin ? Set.of(Fact.MAY_USE_USER_TRANSACTION, Fact.IN_EJB) : Set.of(Fact.IN_EJB));
+            case EJB_BEAN_MANAGED -> replace(facts, kept, Fact.MAY_USE_USER_TRANSACTION);
+            case EJB_NOT_SUPPORTED -> replace(facts, kept);
+            case NOT_SUPPORTED -> replace(facts, mayBegin ? Set.of(Fact.MAY_USE_USER_TRANSACTION) : Set.of());
             case BEFORE_COMPLETION -> replace(facts, kept, Fact.IN_TRANSACTION, Fact.COMPLETING);
             case AFTER_SUCCESS, AFTER_FAILURE -> replace(facts, kept, Fact.COMPLETED);
             default -> { }

@@ -48,6 +48,47 @@ interface ProgramCases {
     }
 
     @Test
+    default void aTransactionalMethodThatAnEjbCallsHasItsOwnOutcome() {
+        application().assertObey(Stream.of("try { requires_new { twins { jdbc apply } throw } }",
+            "connection { twins { held jms } requires_new { twins { jdbc apply } } } throw",
+            "ejb_not_supported { required { twins { jdbc jms } throw } }")
+            .map(text -> Program.of(Entry.MESSAGE_DRIVEN_BEAN, text)).toList());
+    }
+
+    @Test
+    default void theRowsOfAnObserverBeforeCompletionBelongToItsTransaction() {
+        application().assertObey(Stream.of("", "rollback_only").map("before_completion { twins { jdbc apply } %s }"::formatted)
+            .flatMap(text -> Stream.concat(Stream.of(Program.of(Entry.MESSAGE_DRIVEN_BEAN, text), Program.of(Entry.HANDLER, text)),
+                Stream.of("user_transaction { %s }", "required { %s }", "ejb_required { %s }", "required { ejb_requires_new { %s } }")
+                    .map(outer -> Program.of(Entry.SERVLET, outer.formatted(text))))).toList());
+    }
+
+    @Test
+    default void anObserverBeforeCompletionMayUseAnEntityManagerThatHasJoinedEarlier() {
+        application().assertObey(Stream.of("hibernate", "eclipselink")
+            .map("twins { %1$s apply } before_completion { twins { %1$s apply } }"::formatted)
+            .flatMap(text -> Stream.of(Program.of(Entry.MESSAGE_DRIVEN_BEAN, text), Program.of(Entry.HANDLER, text),
+                Program.of(Entry.SERVLET, "required { " + text + " }"))).toList());
+    }
+
+    @Test
+    default void anObserverAfterTheCommitLeavesOpenConnectionsAlone() {
+        application().assertObey(List.of(Program.of(Entry.SERVLET, """
+                connection {
+                    user_transaction { after_success { ejb_requires_new { twins { jdbc apply } } } }
+                    user_transaction { twins { held apply } }
+                }"""),
+            Program.of(Entry.REGULAR_HANDLER,
+                "connection { required { ejb_requires_new { after_success { requires_new } } twins { jdbc jms } throw } }")));
+    }
+
+    @Test
+    default void overlappingCallsOfATransactionalBeanLeaveTheUserTransactionAllowed() {
+        application().assertObey(Stream.of("required { required { twins { jdbc apply } } } user_transaction { twins { jdbc apply } }",
+            "user_transaction { twins { jdbc apply } }").map(text -> Program.of(Entry.REGULAR_HANDLER, text)).toList());
+    }
+
+    @Test
     default void aLeakedConnectionIsKeptFromLaterCalls() {
         application().assertObey(List.of(Program.of(Entry.REGULAR_HANDLER, "leak leak"), Program.of(Entry.HANDLER, "leak"),
             Program.of(Entry.MESSAGE_DRIVEN_BEAN, "leak throw")));

@@ -15,7 +15,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 
-/** Programs on Payara Server. Run it with {@code -Ppayara,only-server -Dit.test=ServerProgramsOnPayara}. */
+/** Programs on Payara Server. */
 @ArquillianTest
 @RunAsClient
 class ServerProgramsOnPayara implements ProgramCases {

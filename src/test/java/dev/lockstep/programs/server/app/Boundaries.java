@@ -1,7 +1,6 @@
 package dev.lockstep.programs.server.app;
 
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.TransactionPhase;
 import jakarta.transaction.Transactional;
@@ -12,8 +11,7 @@ public final class Boundaries {
     private Boundaries() {
     }
 
-    /** Each call needs its own instance. If calls of one overlap, Payara's interceptor goes on forbidding the UserTransaction. */
-    @Dependent
+    @ApplicationScoped
     public static class Intercepted {
         @Transactional
         public void required(Runnable body) {

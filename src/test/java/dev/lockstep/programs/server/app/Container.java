@@ -5,7 +5,6 @@ import jakarta.annotation.Resource;
 import jakarta.ejb.EJB;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.event.Event;
-import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.jms.ConnectionFactory;
 import jakarta.persistence.EntityManager;
@@ -34,7 +33,7 @@ public class Container {
     @Inject
     BeanManaged beanManaged;
     @Inject
-    Instance<Boundaries.Intercepted> intercepted;
+    Boundaries.Intercepted intercepted;
     @Inject
     Event<Object> events;
 

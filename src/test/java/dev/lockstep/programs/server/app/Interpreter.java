@@ -77,9 +77,9 @@ final class Interpreter {
             case EJB_REQUIRES_NEW -> call(word, body, books.begin(), held, container.containerManaged::requiresNew);
             case EJB_NOT_SUPPORTED -> call(word, body, books.none(), held, container.containerManaged::notSupported);
             case EJB_BEAN_MANAGED -> call(word, body, books.none(), held, container.beanManaged::run);
-            case REQUIRED -> call(word, body, required(current), held, container.intercepted.get()::required);
-            case REQUIRES_NEW -> call(word, body, books.begin(), held, container.intercepted.get()::requiresNew);
-            case NOT_SUPPORTED -> call(word, body, books.none(), held, container.intercepted.get()::notSupported);
+            case REQUIRED -> call(word, body, required(current), held, container.intercepted::required);
+            case REQUIRES_NEW -> call(word, body, books.begin(), held, container.intercepted::requiresNew);
+            case NOT_SUPPORTED -> call(word, body, books.none(), held, container.intercepted::notSupported);
             case IN_PROGRESS -> container.events.fire(new Boundaries.InProgress(() -> run(body, current, held)));
             case BEFORE_COMPLETION -> fire(Boundaries.BeforeCompletion::new, body, current);
             case AFTER_SUCCESS -> fire(Boundaries.AfterSuccess::new, body, books.none());
