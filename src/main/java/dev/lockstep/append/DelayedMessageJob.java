@@ -129,7 +129,8 @@ public class DelayedMessageJob implements ClockedJob, Polled, DueMessages.Source
             Instant settled = repository.now().minus(MARGIN);
             List<Upcoming> due =
                 repository.dueBeside(from.orElse(Instant.EPOCH), leftOut.stream().map(Upcoming::queueId).toList(), MAX_FOUND_BESIDE);
-            return new Campaigns.Page<>(divide(due), due.stream().findFirst().map(Upcoming::dueAt).filter(settled::isAfter).orElse(settled));
+            Instant next = due.stream().findFirst().map(Upcoming::dueAt).filter(settled::isAfter).orElse(settled);
+            return new Campaigns.Page<>(divide(due), next);
         });
     }
 

@@ -9,7 +9,7 @@ import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.deployment.ApplicationStart;
-import dev.lockstep.platform.deployment.PayaraSessions;
+import dev.lockstep.platform.deployment.PayaraSessionRepository;
 import dev.lockstep.platform.metrics.ConnectionPool;
 import dev.lockstep.pop.ReleaseRetries;
 import dev.lockstep.pull.Pulls;
@@ -231,7 +231,7 @@ public class WorkerRuntime extends HandlerHost {
 
     @Override
     protected void flushOnPayara(ClassLoader application) {
-        PayaraSessions.flush(application);
+        PayaraSessionRepository.flush(application);
     }
 
     @Override

@@ -14,10 +14,10 @@ import org.jspecify.annotations.NullMarked;
 
 /** The Hibernate sessions that Payara has given an application in the current transaction. */
 @NullMarked
-public final class PayaraSessions {
+public final class PayaraSessionRepository {
     private static final List<String> GETTERS = List.of("getTxEntityManagerResource", "getExtendedEntityManagerResource");
 
-    private PayaraSessions() {
+    private PayaraSessionRepository() {
     }
 
     /**
