@@ -808,8 +808,7 @@ paths:
         Appends the message to its partition, or to the one that the body names, and deletes the dead letter. A second replay gets 404. All
         groups get the message, with the transactionId `dlq:<id>`. If the partition has that id already, the result is `duplicate` and the
         dead letter stays. With `onlyFailedGroup`, only the group in which it failed gets it, with its original transactionId; the status is
-        409 if that group was deleted. Such a replay may count in the lag of other groups that are over 1,000 messages behind.
-        A payload that no key decrypts gets 409, unless the body has a new one.
+        409 if that group was deleted. A payload that no key decrypts gets 409, unless the body has a new one.
       parameters:
         - {name: id, in: path, required: true, description: As the list shows it, schema: {type: string},
            example: 7d5c1b1e-0d0c-4a55-9a53-6f0a3f1f8c52}
@@ -992,9 +991,8 @@ paths:
       summary: Cancels a job that is delayed, waiting or retrying, or aborts a running one
       description: >-
         After `cancelled` the message is never delivered again, and its transactionId is free. Other outcomes change nothing. The call finds
-        the job as GET does, and waits for the transaction of a handler. Depth, lag and `maxBacklog` may count a cancelled job until the
-        group has passed it. A job that one group has completed can be cancelled after a replay for all groups, but not after a replay for
-        the failed group alone.
+        the job as GET does, and waits for the transaction of a handler. A job that one group has completed can be cancelled after a replay
+        for all groups, but not after a replay for the failed group alone.
       parameters:
         - {name: transactionId, in: path, required: true, description: As it was pushed, schema: {type: string}, example: export-7}
         - {name: partition, in: query, description: The partition of the job, schema: {type: string, default: Default}, example: customer-123}
@@ -1007,6 +1005,34 @@ paths:
         '200': {$ref: '#/components/responses/JobCancellation'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '422': {$ref: '#/components/responses/IdempotencyKeyReused'}
+  /api/v1/resources/queues/{queue}/cancel-jobs:
+    post:
+      operationId: cancelJobs
+      tags: [Messages]
+      summary: Cancels the jobs that match a filter, a page in each call
+      description: >-
+        Repeat the call with `next` as `after` until a page has no `next`. A page takes about two seconds at most, and may be empty, as
+        while a transaction holds the next partition. Each job is cancelled with its replays, as by its transactionId. Delayed messages and
+        earlier pushes in SQL are included; jobs that are pushed during the walk may not be. Jobs that all groups have passed are not
+        counted. While maintenance has buffered messages of the queue, the call returns 503 `retry`. It ignores an Idempotency-Key.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [where]
+              properties:
+                where: {type: [string, array], description: 'A filter as groups have them, with at least one condition'}
+                dryRun: {type: boolean, default: false, description: Whether to count only}
+                limit: {type: integer, minimum: 1, maximum: 1000, default: 1000, description: The most jobs that this page cancels}
+                after: {type: string, description: The `next` of the page before}
+              additionalProperties: false
+            example: {where: "data.template = 'broken'", dryRun: true}
+      responses:
+        '200': {$ref: '#/components/responses/CancelledJobs'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '404': {$ref: '#/components/responses/NotFound'}
   /api/v1/resources/queues/{queue}/states:
     get:
       operationId: getQueueStates
@@ -3103,6 +3129,21 @@ components:
             required: [outcome]
             properties:
               outcome: {type: string, enum: [absent, running, finished, cancelled]}
+    CancelledJobs:
+      description: What this page has done, or would do
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [cancelled, running, finished, unreadable, dryRun]
+            properties:
+              cancelled: {type: integer}
+              running: {type: integer, description: Matches that are leased or prefetched. They stay}
+              finished: {type: integer, description: 'Matches that one group has settled or given up, and another has not. They stay'}
+              unreadable: {type: integer, description: 'Messages whose payload the filter needs, and no key decrypts. They stay'}
+              dryRun: {type: boolean}
+              next: {type: string, description: What the next call sends as `after`; absent at the end}
+          example: {cancelled: 940, running: 4, finished: 0, unreadable: 0, dryRun: true}
     LeaseEnded:
       description: The lease has ended
       content:

@@ -13,6 +13,7 @@ import dev.lockstep.group.Retries;
 import dev.lockstep.group.SharedCursors;
 import dev.lockstep.group.SubscriptionStart;
 import dev.lockstep.message.CancellationRepository;
+import dev.lockstep.message.MessageKey;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.PipelineRepository;
@@ -135,17 +136,19 @@ public class DeliveryStatusRepository extends PipelineRepository {
 
     /** For each group that reads the partition or is registered on its queue. */
     List<DeliveryStatus> ofMessage(long partitionId, long offset) {
-        return ofMessages(partitionId, List.of(offset), MAX_GROUPS);
+        return ofMessages(List.of(new MessageKey(partitionId, offset)), MAX_GROUPS);
     }
 
-    private List<DeliveryStatus> ofMessages(long partitionId, List<Long> offsets, long maxGroups) {
-        return of(groups(Set.of(partitionId), maxGroups).getOrDefault(partitionId, List.of()).stream()
-            .flatMap(group -> offsets.stream().map(offset -> new Pair(partitionId, group, offset))).toList());
+    private List<DeliveryStatus> ofMessages(List<MessageKey> messages, long maxGroups) {
+        Map<Long, List<String>> groups = groups(messages.stream().map(MessageKey::partitionId).collect(Collectors.toSet()), maxGroups);
+        return of(messages.stream().flatMap(message -> groups.getOrDefault(message.partitionId(), List.of()).stream()
+            .map(group -> new Pair(message.partitionId(), group, message.offset()))).toList());
     }
 
     /** Like {@link #ofMessage}, for several messages and however many groups there are. The caller has checked the tenant. */
-    public List<DeliveryStatus> ofMessagesInAllGroups(long partitionId, List<Long> offsets) {
-        return offsets.isEmpty() ? List.of() : ofMessages(partitionId, offsets, Long.MAX_VALUE);
+    public Map<MessageKey, List<DeliveryStatus>> ofMessagesInAllGroups(List<MessageKey> messages) {
+        return messages.isEmpty() ? Map.of() : ofMessages(messages, Long.MAX_VALUE).stream()
+            .collect(Collectors.groupingBy(one -> new MessageKey(Long.parseLong(one.partitionId()), one.offset())));
     }
 
     /** The state of each message over all groups. Null if there are too many groups. */

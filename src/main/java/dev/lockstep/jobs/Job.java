@@ -1,11 +1,12 @@
 package dev.lockstep.jobs;
 
+import dev.lockstep.message.MessageKey;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
-/** Where the newest pushed message with a name is, and its replays. */
+/** Where a pushed message is, and its replays. */
 @NullMarked
 sealed interface Job {
 
@@ -18,7 +19,7 @@ sealed interface Job {
      *
      * @param isDue whether its delay has ended, so that it is about to be appended
      */
-    record Delayed(UUID messageId, Instant dueAt, boolean isDue) implements Job {
+    record Delayed(long partitionId, UUID messageId, Instant dueAt, boolean isDue) implements Job {
     }
 
     /**
@@ -26,10 +27,14 @@ sealed interface Job {
      *
      * @param messages those that are stored or have a dead letter, oldest first
      */
-    record Appended(long queueId, long partitionId, List<JobMessage> messages) implements Job {
+    record Appended(long queueId, long partitionId, String transactionId, List<JobMessage> messages) implements Job {
 
-        List<Long> storedOffsets() {
-            return messages.stream().filter(JobMessage::isStored).map(JobMessage::offset).toList();
+        Appended with(List<JobMessage> own) {
+            return new Appended(queueId, partitionId, transactionId, own);
+        }
+
+        List<MessageKey> stored() {
+            return messages.stream().filter(JobMessage::isStored).map(one -> new MessageKey(partitionId, one.offset())).toList();
         }
 
         boolean hasOriginal() {

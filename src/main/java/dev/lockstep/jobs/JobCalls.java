@@ -18,6 +18,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -67,7 +68,7 @@ public class JobCalls {
 
     @PostConstruct
     void register() {
-        cancelled = metrics.counter("lockstep.messages.cancelled", "Jobs that were cancelled by their transactionId");
+        cancelled = metrics.counter("lockstep.messages.cancelled", "Jobs that were cancelled");
     }
 
     JobView status(JobName name) {
@@ -103,25 +104,38 @@ public class JobCalls {
         }
     }
 
+    void countCancelled(long number) {
+        cancelled.increment((double) number);
+    }
+
     /** Neither the intake nor the buffer can be searched by name. Pushes move from the first to the second. */
     private void awaitEarlierPushes(JobName name) {
-        Optional<IntakeMark> mark = transactions.prepare(() -> jobs.markIntake(name));
-        if (mark.isPresent()) {
-            await(() -> mark.filter(last -> transactions.prepare(() -> jobs.hasPassed(last))),
-                "earlier pushes in SQL have not reached the queue yet");
-        }
+        awaitIntake(name.tenant(), name.queue());
         if (transactions.prepare(() -> jobs.hasBuffered(name))) {
             throw new Refusal(ErrorCode.RETRY, "push maintenance has buffered messages for the partition");
         }
     }
 
+    /** Waits until the queue's earlier pushes in SQL have left the intake. */
+    void awaitIntake(UUID tenant, String queue) {
+        Optional<IntakeMark> mark = transactions.prepare(() -> jobs.markIntake(tenant, queue));
+        if (mark.isPresent()) {
+            await(() -> mark.filter(last -> transactions.prepare(() -> jobs.hasPassed(last))),
+                "earlier pushes in SQL have not reached the queue yet");
+        }
+    }
+
     /** Repeats an attempt until it has a result, or refuses the call with the reason. */
     private static <T> T await(Supplier<Optional<T>> attempt, String reason) {
-        long start = System.nanoTime();
+        return await(attempt, System.nanoTime() + PATIENCE_NANOS).orElseThrow(() -> new Refusal(ErrorCode.RETRY, reason));
+    }
+
+    /** Repeats an attempt until it has a result, or until a deadline by {@link System#nanoTime}. */
+    static <T> Optional<T> await(Supplier<Optional<T>> attempt, long deadline) {
         Optional<T> result = attempt.get();
         if (result.isEmpty() && WAITING.tryAcquire()) {
             try {
-                for (long pause = FIRST_PAUSE_MILLIS; result.isEmpty() && System.nanoTime() - start < PATIENCE_NANOS; pause *= 2) {
+                for (long pause = FIRST_PAUSE_MILLIS; result.isEmpty() && System.nanoTime() - deadline < 0; pause *= 2) {
                     pause = Math.min(pause, LONGEST_PAUSE_MILLIS);
                     Thread.sleep(pause);
                     result = attempt.get();
@@ -132,6 +146,6 @@ public class JobCalls {
                 WAITING.release();
             }
         }
-        return result.orElseThrow(() -> new Refusal(ErrorCode.RETRY, reason));
+        return result;
     }
 }

@@ -63,7 +63,7 @@ record JobDecision(Job job, List<DeliveryStatus> deliveries, List<GroupStanding>
         if (job instanceof Job.Absent) {
             return Cancellation.ABSENT;
         }
-        if (removal instanceof Removal.Cancel && !running().isEmpty()) {
+        if (!(removal instanceof Removal.Abort) && !running().isEmpty()) {
             return Cancellation.RUNNING;
         }
         if (isDead() || has(State.SETTLED)) {
@@ -83,7 +83,12 @@ record JobDecision(Job job, List<DeliveryStatus> deliveries, List<GroupStanding>
     /** Whether the job is finished, and no consumer's transaction can change that outcome. */
     boolean isOver(Removal removal) {
         return outcome(removal) == Cancellation.FINISHED
-            && (removal instanceof Removal.Abort || deliveries.stream().noneMatch(JobDecision::isAwaited));
+            && (removal instanceof Removal.Abort || !isAwaited());
+    }
+
+    /** Whether some group is not done with it. */
+    boolean isAwaited() {
+        return deliveries.stream().anyMatch(one -> isAwaited(one));
     }
 
     static CursorChange change(DeliveryStatus standing, CursorState cursor) {

@@ -3,7 +3,7 @@ package dev.lockstep.jobs;
 import jakarta.ejb.ApplicationException;
 import org.jspecify.annotations.NullMarked;
 
-/** An abort has stopped waiting for a transaction. The lock timeout is not attached as a cause, or the call would wait again. */
+/** A call has stopped waiting for a transaction. The lock timeout is not attached as a cause, or the call would wait again. */
 @NullMarked
 @ApplicationException(rollback = true)
 final class JobHeldException extends RuntimeException {

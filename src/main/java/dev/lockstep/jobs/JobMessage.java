@@ -3,8 +3,10 @@ package dev.lockstep.jobs;
 import dev.lockstep.browse.DeliveryStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -51,6 +53,24 @@ record JobMessage(long offset, UUID id, @Nullable UUID origin, boolean isCopy, b
         List<UUID> copies = named.stream().filter(JobMessage::isCopy).map(JobMessage::id).toList();
         return named.stream().map(JobMessage::origin).filter(Objects::nonNull).filter(origin -> !copies.contains(origin))
             .max(Comparator.comparing(UUID::toString));
+    }
+
+    /**
+     * The job that has a certain message. A copy of which nothing was recorded continues the push before it.
+     *
+     * @param named all messages with one name, oldest first
+     */
+    static List<JobMessage> ofJobWith(UUID messageId, List<JobMessage> named) {
+        Map<UUID, List<JobMessage>> jobs = new HashMap<>();
+        List<JobMessage> latest = new ArrayList<>();
+        for (JobMessage message : named) {
+            UUID origin = message.hasUnknownOrigin() ? null : message.origin;
+            List<JobMessage> job = origin == null ? latest : jobs.computeIfAbsent(origin, any -> new ArrayList<>());
+            job.add(message);
+            jobs.put(message.id, job);
+            latest = message.isCopy ? latest : job;
+        }
+        return jobs.getOrDefault(messageId, List.of());
     }
 
     private boolean hasUnknownOrigin() {

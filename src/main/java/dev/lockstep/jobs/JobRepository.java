@@ -8,6 +8,7 @@ import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.DeferredIndexes;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.database.TransactionIds;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.step.Push;
@@ -16,10 +17,12 @@ import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds jobs by their names. It reads no other message, and locks nothing. */
@@ -83,8 +86,31 @@ public class JobRepository extends PipelineRepository {
                            offset 0) d on true
         order by j.message_offset, d.consumer_group""";
 
-    private static final String FIND_BY_INDEX = findWith(IS_REPLAY);
-    private static final String FIND_WITHOUT_INDEX = findWith(IS_REPLAY_WITHOUT_INDEX);
+    /** The same rows for all jobs with some names. */
+    private static final String FIND_ALL = """
+        select p.queue_id, p.partition, p.is_in_order, p.sought, n.*, x.is_copy, n.due_at <= statement_timestamp() as is_due,
+            case when x.is_copy then c.job_id else n.message_id end as origin, d.consumer_group, d.transaction_id, d.message_created_at,
+            coalesce(d.priority, %4$d) as priority, d.error, d.retry_count, d.failed_at
+        from (select v.queue_id, v.id, v.log_start, v.name as partition, a.sought, q.ordered or v.name <> 'Default' as is_in_order
+              from unnest(?, ?) as a (id, sought)
+              cross join lateral %1$s v
+              cross join lateral (select ordered from lockstep.queue where id = v.queue_id offset 0) q offset 0) p
+        cross join lateral (%2$s) n
+        left join lateral %3$s c on true
+        cross join lateral (select n.is_replay or coalesce(c.generation, 0) > 0 as is_copy) x
+        left join lateral (select * from lockstep.dead_letter
+                           where partition_id = n.partition_id and message_offset = n.message_offset and message_offset >= 0
+                           offset 0) d on true
+        where coalesce(n.message_offset >= 0, true)
+        order by n.message_offset, d.consumer_group""";
+
+    private static final String BY_NAME = Newest.narrow("lockstep.partition", "queue_id, name", "q.id, a.partition", "id", "log_start");
+    private static final String BY_ID = Newest.narrow("lockstep.partition", "id", "a.id", "id", "queue_id", "name", "log_start");
+
+    private static final String FIND_BY_INDEX = compose(FIND, BY_NAME, IS_REPLAY);
+    private static final String FIND_WITHOUT_INDEX = compose(FIND, BY_NAME, IS_REPLAY_WITHOUT_INDEX);
+    private static final String FIND_ALL_BY_INDEX = compose(FIND_ALL, BY_ID, IS_REPLAY);
+    private static final String FIND_ALL_WITHOUT_INDEX = compose(FIND_ALL, BY_ID, IS_REPLAY_WITHOUT_INDEX);
 
     private static final String LAST_IN_INTAKE = """
         select i.queue_id, i.id
@@ -99,6 +125,12 @@ public class JobRepository extends PipelineRepository {
     private static final String IS_BUFFERED =
         "select from lockstep.buffered_message where tenant = ? and queue_name = ? and partition_name = ? order by id limit 1";
 
+    private static final String HAS_BUFFERED =
+        "select from lockstep.buffered_message where tenant = ? and queue_name = ? order by partition_name, id limit 1";
+
+    private record Name(long partitionId, String transactionId) {
+    }
+
     /** The last of the pushes to a queue that were in the intake at some moment. */
     record IntakeMark(long queueId, long id) {
     }
@@ -106,30 +138,54 @@ public class JobRepository extends PipelineRepository {
     @Inject
     private DeferredIndexes indexes;
 
-    private static String findWith(String isReplay) {
+    private static String compose(String find, String partition, String isReplay) {
         String named = NAMED.formatted(TransactionIds.same("s", "p.id", "p.sought"), isReplay, CancellationRepository.isNotCancelled("m"));
-        return FIND.formatted(Newest.narrow("lockstep.partition", "queue_id, name", "q.id, a.partition", "id", "log_start"), named,
-            MemberCopyRepository.rowOf("n"), Push.DEFAULT_PRIORITY);
+        return find.formatted(partition, named, MemberCopyRepository.rowOf("n"), Push.DEFAULT_PRIORITY);
     }
 
+    private boolean isIndexed() {
+        return indexes.has("message_replay") && indexes.has("dead_letter_replay");
+    }
+
+    /** The newest job with a name. */
     Job find(JobName name) {
         Map<Long, JobMessage> messages = new LinkedHashMap<>();
-        boolean isIndexed = indexes.has("message_replay") && indexes.has("dead_letter_replay");
-        Job job = select(isIndexed ? FIND_BY_INDEX : FIND_WITHOUT_INDEX, row -> {
+        Job job = select(isIndexed() ? FIND_BY_INDEX : FIND_WITHOUT_INDEX, row -> {
             collect(row, messages);
-            return place(row);
+            return place(row, name.transactionId());
         }, name.tenant(), name.queue(), name.partition(), name.transactionId()).first().orElseGet(Job.Absent::new);
-        return job instanceof Job.Appended at
-            ? new Job.Appended(at.queueId(), at.partitionId(), JobMessage.ofNewestJob(List.copyOf(messages.values()))) : job;
+        return job instanceof Job.Appended at ? at.with(JobMessage.ofNewestJob(List.copyOf(messages.values()))) : job;
+    }
+
+    /** For each message the job that it belongs to, also if it has been appended since it was found. */
+    List<Job> find(List<Match> matches) {
+        List<Name> names = matches.stream().map(match -> new Name(match.partitionId(), match.transactionId())).distinct().toList();
+        Map<Name, Map<Long, JobMessage>> named = new HashMap<>();
+        Map<Match, Job> places = new HashMap<>();
+        select(isIndexed() ? FIND_ALL_BY_INDEX : FIND_ALL_WITHOUT_INDEX, row -> {
+            Name name = new Name(row.getLong("partition_id"), row.getString("sought"));
+            if (!row.getString("kind").equals("delayed")) {
+                collect(row, named.computeIfAbsent(name, any -> new LinkedHashMap<>()));
+            }
+            places.put(new Match(name.partitionId(), name.transactionId(), Columns.uuid(row, "message_id")),
+                place(row, name.transactionId()));
+            return true;
+        }, SqlArray.bigints(names, Name::partitionId), SqlArray.texts(names, Name::transactionId));
+        return matches.stream().map(match -> {
+            Job job = places.getOrDefault(match, new Job.Absent());
+            Map<Long, JobMessage> messages = named.getOrDefault(new Name(match.partitionId(), match.transactionId()), Map.of());
+            return job instanceof Job.Appended at ? at.with(JobMessage.ofJobWith(match.messageId(), List.copyOf(messages.values()))) : job;
+        }).toList();
     }
 
     /** Where the job is, without its messages. */
-    private static Job place(ResultSet row) throws SQLException {
+    private static Job place(ResultSet row, String transactionId) throws SQLException {
+        long partitionId = row.getLong("partition_id");
         if (row.getString("kind").equals("delayed")) {
-            return new Job.Delayed(Columns.uuid(row, "message_id"), Columns.instant(row, "due_at"), row.getBoolean("is_due"));
+            return new Job.Delayed(partitionId, Columns.uuid(row, "message_id"), Columns.instant(row, "due_at"), row.getBoolean("is_due"));
         }
         return row.getLong("message_offset") < 0 ? new Job.DeadLetter()
-            : new Job.Appended(row.getLong("queue_id"), row.getLong("partition_id"), List.of());
+            : new Job.Appended(row.getLong("queue_id"), partitionId, transactionId, List.of());
     }
 
     private static void collect(ResultSet row, Map<Long, JobMessage> messages) throws SQLException {
@@ -151,10 +207,9 @@ public class JobRepository extends PipelineRepository {
             row.getBoolean("is_in_order"), false, false, null);
     }
 
-    /** Empty if the intake has no push to the job's queue. */
-    Optional<IntakeMark> markIntake(JobName name) {
-        return select(LAST_IN_INTAKE, row -> new IntakeMark(row.getLong("queue_id"), row.getLong("id")), name.tenant(), name.queue())
-            .first();
+    /** Empty if the intake has no push to the queue. */
+    Optional<IntakeMark> markIntake(UUID tenant, String queue) {
+        return select(LAST_IN_INTAKE, row -> new IntakeMark(row.getLong("queue_id"), row.getLong("id")), tenant, queue).first();
     }
 
     /** Whether all pushes up to the mark have left the intake. */
@@ -165,5 +220,10 @@ public class JobRepository extends PipelineRepository {
     /** Whether push maintenance holds back messages for the job's partition. */
     boolean hasBuffered(JobName name) {
         return select(IS_BUFFERED, row -> true, name.tenant(), name.queue(), name.partition()).count() > 0;
+    }
+
+    /** The same for any partition of a queue. */
+    boolean hasBuffered(UUID tenant, String queue) {
+        return select(HAS_BUFFERED, row -> true, tenant, queue).count() > 0;
     }
 }

@@ -3,6 +3,7 @@ package dev.lockstep.jobs;
 import dev.lockstep.append.DelayedMessageService;
 import dev.lockstep.browse.DeliveryStatus;
 import dev.lockstep.browse.DeliveryStatusRepository;
+import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.cursor.CursorLockRepository.CursorRow;
 import dev.lockstep.cursor.CursorState;
 import dev.lockstep.cursor.CursorWriteRepository;
@@ -11,6 +12,8 @@ import dev.lockstep.cursor.OpenMessageWriteRepository;
 import dev.lockstep.jobs.JobDecision.CursorChange;
 import dev.lockstep.jobs.JobLockRepository.Locks;
 import dev.lockstep.message.CancellationRepository;
+import dev.lockstep.message.DelayedMessageRepository;
+import dev.lockstep.message.MessageKey;
 import dev.lockstep.platform.database.ConcurrentChangeException;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.upgrade.OlderFormat;
@@ -23,13 +26,18 @@ import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** The transactions that read and cancel a job. Pushes that have not reached their partition are left to {@link JobCalls}. */
+/** The transactions that read and cancel jobs. Pushes that have not reached their partition are left to {@link JobCalls}. */
 @NullMarked
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRED)
@@ -48,7 +56,7 @@ public class JobService {
     private AfterCommit afterCommit;
 
     public JobView status(JobName name) {
-        return read(name).view();
+        return read(() -> List.of(jobs.find(name))).get(0).view();
     }
 
     /**
@@ -57,9 +65,10 @@ public class JobService {
      * @throws ConcurrentChangeException if a new transaction has to decide
      */
     public Cancellation cancel(JobName name, Removal removal) {
-        JobDecision seen = read(name);
-        if (seen.job() instanceof Job.Appended appended && !seen.isOver(removal)) {
-            return cancel(name, appended, removal);
+        Supplier<List<Job>> finder = () -> List.of(jobs.find(name));
+        JobDecision seen = read(finder).get(0);
+        if (seen.job() instanceof Job.Appended && !seen.isOver(removal)) {
+            return cancel(name.tenant(), name.queue(), List.of(seen.job()), finder, removal).get(0).outcome(removal);
         }
         if (seen.job() instanceof Job.Delayed delayed && !delays.cancel(name.tenant(), name.queue(), delayed.messageId())) {
             throw changed();
@@ -67,61 +76,125 @@ public class JobService {
         return seen.outcome(removal);
     }
 
-    private Cancellation cancel(JobName name, Job.Appended job, Removal removal) {
-        Locks locks = locking.lock(job, removal);
-        JobDecision decision = read(name);
-        if (decision.outcome(removal) != Cancellation.CANCELLED) {
-            return decision.outcome(removal);
-        }
-        if (!locks.isComplete() || !decision.job().equals(job)) {
-            throw changed();
-        }
-        olderNodes.requireNone(OlderFormat.SIX, "the cancellation of a job that is not delayed");
-        Pipeline writing = new Pipeline();
-        for (CursorRow cursor : locks.cursors()) {
-            free(writing, cursor, decision.deliveries().stream().filter(one -> one.consumerGroup().equals(cursor.key().group())).toList());
-        }
-        OpenMessageWriteRepository.close(writing, locks.open());
-        job.storedOffsets().forEach(offset -> CancellationRepository.cancel(writing, job.partitionId(), offset));
-        if (!job.hasOriginal()) {
-            RemovedMessageRepository.free(writing, job.partitionId(), name.transactionId());
-        }
-        jobs.run(writing);
-        List<Long> partition = List.of(job.partitionId());
-        // a place under a group's limits is freed only by an event that names the group
-        afterCommit.fire(Stream.concat(Stream.of(new PartitionsReady(name.tenant(), name.queue(), job.queueId(), null, partition)),
-            decision.running().stream()
-                .map(one -> new PartitionsReady(name.tenant(), name.queue(), job.queueId(), one.consumerGroup(), partition))).toList());
-        return Cancellation.CANCELLED;
-    }
-
-    private static void free(Pipeline writing, CursorRow cursor, List<DeliveryStatus> deliveries) {
-        CursorState state = cursor.state();
-        CursorChange change = deliveries.stream().map(one -> JobDecision.change(one, state)).min(Comparator.naturalOrder())
-            .orElse(CursorChange.NONE);
-        List<Long> causes = deliveries.stream().filter(one -> JobDecision.change(one, state) == change).map(DeliveryStatus::offset)
-            .toList();
-        switch (change) {
-            case PASS -> CursorWriteRepository.move(writing, List.of(Move.to(cursor.key(), causes.get(0), 0)));
-            case FORGIVE -> CursorWriteRepository.move(writing, List.of(Move.to(cursor.key(), state.committed(), 0)));
-            case END_LEASE ->
-                CursorWriteRepository.settle(writing, Map.of(cursor.key(), state.released(state.committed(), state.retriesUsed())));
-            case END_OWN_DELAY -> causes.forEach(offset -> CursorWriteRepository.endDelay(writing, cursor.key(), offset));
-            case NONE -> { }
-        }
-    }
-
-    /** The standings have a snapshot of their own, so they count only if the job is the same before and after it. */
-    private JobDecision read(JobName name) {
-        Job job = jobs.find(name);
-        while (job instanceof Job.Appended appended) {
-            List<DeliveryStatus> ofGroups = standings.ofMessagesInAllGroups(appended.partitionId(), appended.storedOffsets());
-            job = jobs.find(name);
-            if (job.equals(appended)) {
-                return JobDecision.of(job, ofGroups);
+    /**
+     * Cancels the jobs of some messages of a queue, each of which belongs to another job. It locks nothing for those that run or are
+     * finished.
+     *
+     * @throws ConcurrentChangeException if a new transaction has to decide
+     */
+    public Tally cancel(UUID tenant, String queue, List<Match> matches, Removal removal) {
+        List<JobDecision> seen = read(() -> jobs.find(matches));
+        List<Match> wanted = new ArrayList<>();
+        List<Job> found = new ArrayList<>();
+        List<JobDecision> decided = new ArrayList<>();
+        for (int i = 0; i < seen.size(); i++) {
+            if (seen.get(i).outcome(removal) == Cancellation.CANCELLED) {
+                wanted.add(matches.get(i));
+                found.add(seen.get(i).job());
+            } else {
+                decided.add(seen.get(i));
             }
         }
-        return JobDecision.of(job, List.of());
+        if (!wanted.isEmpty()) {
+            decided.addAll(cancel(tenant, queue, found, () -> jobs.find(wanted), removal));
+        }
+        return Tally.of(decided, removal);
+    }
+
+    /** Returns what {@link #cancel(UUID, String, List, Removal)} would. */
+    public Tally count(List<Match> matches) {
+        return Tally.of(read(() -> jobs.find(matches)), new Removal.Cancel());
+    }
+
+    /** Locks the jobs, finds them again, and cancels those that allow it. */
+    private List<JobDecision> cancel(UUID tenant, String queue, List<Job> seen, Supplier<List<Job>> finder, Removal removal) {
+        Locks locks = locking.lock(seen, removal);
+        List<JobDecision> decisions = read(finder);
+        List<JobDecision> cancelled = decisions.stream().filter(one -> one.outcome(removal) == Cancellation.CANCELLED).toList();
+        List<Job.Appended> appended = appended(cancelled.stream().map(JobDecision::job)).toList();
+        Set<MessageKey> messages = appended.stream().flatMap(job -> job.stored().stream()).collect(Collectors.toSet());
+        if (!locks.protect(messages) || !Set.copyOf(seen).containsAll(cancelled.stream().map(JobDecision::job).toList())) {
+            throw changed();
+        }
+        if (!appended.isEmpty()) {
+            olderNodes.requireNone(OlderFormat.SIX, "the cancellation of a job that is not delayed");
+        }
+        Pipeline writing = new Pipeline();
+        free(writing, locks.cursors(), cancelled, messages);
+        OpenMessageWriteRepository.close(writing, locks.openRowsOf(messages));
+        CancellationRepository.cancel(writing, messages);
+        for (JobDecision decision : cancelled) {
+            if (decision.job() instanceof Job.Delayed delayed) {
+                DelayedMessageRepository.cancel(writing, delayed.partitionId(), delayed.messageId());
+            } else if (decision.job() instanceof Job.Appended job && !job.hasOriginal()) {
+                RemovedMessageRepository.free(writing, job.partitionId(), job.transactionId());
+            }
+        }
+        jobs.run(writing);
+        afterCommit.fire(PartitionsReady.merged(cancelled.stream().flatMap(decision -> events(tenant, queue, decision))));
+        return decisions;
+    }
+
+    /** A place under a group's limits is freed only by an event that names the group. */
+    private static Stream<PartitionsReady> events(UUID tenant, String queue, JobDecision cancelled) {
+        if (!(cancelled.job() instanceof Job.Appended job)) {
+            return Stream.empty();
+        }
+        List<Long> partition = List.of(job.partitionId());
+        return Stream.concat(Stream.of(new PartitionsReady(tenant, queue, job.queueId(), null, partition)),
+            cancelled.running().stream().map(one -> new PartitionsReady(tenant, queue, job.queueId(), one.consumerGroup(), partition)));
+    }
+
+    private static void free(Pipeline writing, List<CursorRow> cursors, List<JobDecision> cancelled, Set<MessageKey> messages) {
+        Map<CursorKey, List<DeliveryStatus>> ofCursor = cancelled.stream().flatMap(decision -> decision.deliveries().stream())
+            .collect(Collectors.groupingBy(one -> new CursorKey(Long.parseLong(one.partitionId()), one.consumerGroup())));
+        List<Move> moves = new ArrayList<>();
+        for (CursorRow cursor : cursors) {
+            CursorKey key = cursor.key();
+            CursorState state = cursor.state();
+            List<DeliveryStatus> deliveries = ofCursor.getOrDefault(key, List.of());
+            CursorChange change = deliveries.stream().map(one -> JobDecision.change(one, state)).min(Comparator.naturalOrder())
+                .orElse(CursorChange.NONE);
+            List<Long> causes = deliveries.stream().filter(one -> JobDecision.change(one, state) == change).map(DeliveryStatus::offset)
+                .toList();
+            switch (change) {
+                case PASS -> moves.add(Move.to(key, endOfRun(key.partitionId(), causes.get(0), messages), 0));
+                case FORGIVE -> moves.add(Move.to(key, state.committed(), 0));
+                case END_LEASE ->
+                    CursorWriteRepository.settle(writing, Map.of(key, state.released(state.committed(), state.retriesUsed())));
+                case END_OWN_DELAY -> causes.forEach(offset -> CursorWriteRepository.endDelay(writing, key, offset));
+                case NONE -> { }
+            }
+        }
+        CursorWriteRepository.move(writing, moves);
+    }
+
+    /** The last of the messages that follow each other from an offset on. */
+    private static long endOfRun(long partitionId, long first, Set<MessageKey> messages) {
+        long last = first;
+        while (messages.contains(new MessageKey(partitionId, last + 1))) {
+            last++;
+        }
+        return last;
+    }
+
+    /** The standings have a snapshot of their own, so they count only if the jobs are the same before and after it. */
+    private List<JobDecision> read(Supplier<List<Job>> finder) {
+        List<Job> found = finder.get();
+        while (true) {
+            List<Job> before = found;
+            List<MessageKey> stored = appended(before.stream()).flatMap(job -> job.stored().stream()).toList();
+            Map<MessageKey, List<DeliveryStatus>> ofGroups = standings.ofMessagesInAllGroups(stored);
+            found = stored.isEmpty() ? before : finder.get();
+            if (found.equals(before)) {
+                return found.stream().map(job -> JobDecision.of(job, appended(Stream.of(job)).flatMap(own -> own.stored().stream())
+                    .flatMap(message -> ofGroups.getOrDefault(message, List.of()).stream()).toList())).toList();
+            }
+        }
+    }
+
+    private static Stream<Job.Appended> appended(Stream<Job> jobs) {
+        return jobs.filter(Job.Appended.class::isInstance).map(Job.Appended.class::cast);
     }
 
     private static ConcurrentChangeException changed() {

@@ -5,11 +5,23 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 
-/** The two ways to cancel a job. */
+/** The ways to cancel a job. */
 @NullMarked
 public sealed interface Removal {
     /** Leaves a leased job alone, and waits for transactions as any call does. */
     record Cancel() implements Removal {
+    }
+
+    /** Leaves a leased job alone too, but holds the locks of many jobs, and so waits for each lock only so long. */
+    record Brief(Duration lockTimeout) implements Removal {
+        /** Pops wait while a cancellation waits for a partition. */
+        static final Duration FOR_PRODUCERS = Duration.ofMillis(250);
+        static final Brief AMONG_PARTITIONS = new Brief(Duration.ofMillis(50));
+
+        /** Waits until a deadline, by {@link System#nanoTime}. */
+        static Brief until(long deadline) {
+            return new Brief(new Abort(deadline).lockTimeout());
+        }
     }
 
     /** Also ends the job's lease. It waits for transactions until a deadline, by {@link System#nanoTime}. */

@@ -2,7 +2,11 @@ package dev.lockstep.message;
 
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.database.TransactionIds;
+import java.util.Collection;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -14,14 +18,16 @@ public final class CancellationRepository {
     /** The {@code only_group} of a cancelled message. */
     public static final String NO_GROUP = "";
 
-    private static final String LOCK = "select from (select ?::bigint as id) a cross join lateral %s p"
+    private static final String LOCK = "select from (select id from unnest(?) as i (id) order by id) a cross join lateral %s p"
         .formatted(Newest.locked("lockstep.partition", "id", "a.id", "for update"));
 
     /** A message that expires would become a dead letter. */
     private static final String CANCEL = """
         update lockstep.message m
         set only_group = '', expires_at = null
-        from (select ctid as place from lockstep.message where partition_id = ? and message_offset = ? offset 0) found
+        from unnest(?, ?) as a (partition_id, message_offset)
+        cross join lateral (select s.ctid as place from lockstep.message s
+                            where s.partition_id = a.partition_id and s.message_offset = a.message_offset offset 0) found
         where m.ctid = found.place""";
 
     private static final String CANCEL_PURGED = """
@@ -36,7 +42,7 @@ public final class CancellationRepository {
     private static final String MARK = """
         update lockstep.partition p
         set only_group_end = a.only_group_end
-        from (select ?::bigint as id, ?::bigint as only_group_end) a cross join lateral %s newest
+        from unnest(?, ?) as a (id, only_group_end) cross join lateral %s newest
         where p.ctid = newest.place and p.only_group_end < a.only_group_end""".formatted(Newest.narrow("lockstep.partition", "id", "a.id"));
 
     private CancellationRepository() {
@@ -47,15 +53,18 @@ public final class CancellationRepository {
         return message + ".only_group is distinct from ''";
     }
 
-    /** Adds the statement that locks a partition against pushes, retention, and the creation of cursors. */
-    public static void lock(Pipeline pipeline, long partitionId) {
-        pipeline.query(LOCK, row -> true, partitionId);
+    /** Adds the statement that locks partitions against pushes, retention, and the creation of cursors. */
+    public static void lock(Pipeline pipeline, Collection<Long> partitionIds) {
+        pipeline.query(LOCK, row -> true, SqlArray.bigints(partitionIds));
     }
 
-    /** Adds the statements that cancel a message. Its partition and all cursors on it are locked. */
-    public static void cancel(Pipeline pipeline, long partitionId, long offset) {
-        pipeline.update(CANCEL, partitionId, offset);
-        pipeline.update(MARK, partitionId, offset + 1);
+    /** Adds the statements that cancel messages. Their partitions and all cursors on them are locked. */
+    public static void cancel(Pipeline pipeline, Collection<MessageKey> messages) {
+        if (!messages.isEmpty()) {
+            Map<Long, Long> ends = messages.stream().collect(Collectors.toMap(MessageKey::partitionId, one -> one.offset() + 1, Math::max));
+            pipeline.update(CANCEL, SqlArray.bigints(messages, MessageKey::partitionId), SqlArray.bigints(messages, MessageKey::offset));
+            pipeline.update(MARK, SqlArray.bigints(ends.keySet()), SqlArray.bigints(ends.values()));
+        }
     }
 
     /** Adds the statement that hides purged messages from deduplication, which sees them until their rows are deleted. */

@@ -198,6 +198,11 @@ public class DelayedMessageRepository extends PipelineRepository {
         return changes(CANCEL, partitionId, messageId);
     }
 
+    /** Adds the statement that does the same. */
+    public static void cancel(Pipeline pipeline, long partitionId, UUID messageId) {
+        pipeline.update(CANCEL, messageId, partitionId);
+    }
+
     private boolean changes(String statement, long partitionId, UUID messageId) {
         return change(statement, messageId, partitionId).count() > 0;
     }

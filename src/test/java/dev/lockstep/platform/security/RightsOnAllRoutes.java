@@ -31,7 +31,7 @@ interface RightsOnAllRoutes {
         + "|POST /api/v1/pull/open|(POST|PUT|DELETE) /api/v1/(kv|timers|schedules|messages|pauses|resources/queues/[^/]+/delayed)/.+"
         + "|DELETE /api/v1/resources/queues/[^/]+/jobs/.+";
     String ADMINISTERS = "DELETE /api/v1/(dlq|archive|resources/queues/\\{queue}(/messages)?|consumer-groups/.*/queues/.*)"
-        + "|POST /api/v1/dlq/delete";
+        + "|POST /api/v1/(dlq/delete|resources/queues/[^/]+/cancel-jobs)";
 
     ServerProcess server();
 

@@ -103,6 +103,7 @@ class RouteLevelsTest {
         rows.put("DELETE /api/v1/resources/(queues/\\{queue}(/messages)?|tenant)", AccessLevel.ADMIN);
         rows.put("DELETE /api/v1/consumer-groups/.*", AccessLevel.ADMIN);
         rows.put("(DELETE /api/v1/(dlq|archive)|POST /api/v1/dlq/delete)", AccessLevel.ADMIN);
+        rows.put("POST /api/v1/resources/queues/[^/]+/cancel-jobs", AccessLevel.ADMIN);
         rows.put("POST /api/v1/(push|timers)", AccessLevel.WRITE_ONLY);
         rows.put("GET /api/v1/pop(/.*)?", AccessLevel.READ_WRITE);
         rows.put("(POST|DELETE) /api/v1/resources/queues/[^/]+/(delayed|jobs)/.+", AccessLevel.READ_WRITE);

@@ -72,6 +72,7 @@ interface TenantLists {
         assertEquals(List.of("{\"found\":false}", "{\"found\":false}"),
             List.of(other.post(delayed + "/run", Map.of()).text(), other.send("DELETE", delayed, null).text()));
         String job = "/api/v1/resources/queues/" + MARK + "/jobs/" + MARK + "later";
+        assertEquals(404, other.post("/api/v1/resources/queues/" + MARK + "/cancel-jobs", Map.of("where", "data exists")).status());
         assertEquals(List.of("absent", "absent", "delayed"), List.of(other.get(job).json().get("state").asText(),
             other.send("DELETE", job, null).json().get("outcome").asText(), owner.get(job).json().get("state").asText()));
         assertFalse(other.get("/api/v1/search?q=" + later).text().contains(MARK));

@@ -1,0 +1,212 @@
+package dev.lockstep.jobs;
+
+import dev.lockstep.filter.MessageFilter;
+import dev.lockstep.group.Backlog;
+import dev.lockstep.group.SharedCursors;
+import dev.lockstep.jobs.WalkPosition.DelayedKey;
+import dev.lockstep.message.CancellationRepository;
+import dev.lockstep.message.MessageHeaders;
+import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.Newest;
+import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.security.PayloadCipher;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.nio.charset.StandardCharsets;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+
+/** Applies a filter to the messages of a queue that some group is not done with. Locks nothing, and reads two megabytes at a time. */
+@NullMarked
+@ApplicationScoped
+public class WalkRepository extends PipelineRepository {
+    private static final long PAGE_BYTES = 2L * 1024 * 1024;
+
+    private static final String QUEUE = """
+        select q.id, q.public_id, (select count(*) from lockstep.consumer_group g where g.queue_id = q.id) as groups,
+            coalesce((select id from lockstep.partition order by id desc limit 1), 0) as newest_partition
+        from lockstep.queue q where q.tenant = ? and q.name = ?""";
+
+    /** The groups of the partition {@code p}. Each has never got the messages before {@code began}. */
+    private static final String READERS = """
+        (select r.name, c.partition_id, c.consumer_group, c.committed, c.scanned, c.marks, n.after_mark,
+             case when c.committed is null then n.after_mark else least(c.seek_offset, coalesce(c.start_offset, 0)) end as began
+         from (select consumer_group as name from lockstep.cursor_key where partition_id = p.id
+               union
+               select name from lockstep.consumer_group where queue_id = p.queue_id) r
+         left join lateral (select * from lockstep.consumer_group where queue_id = p.queue_id and name = r.name offset 0) g on true
+         left join lateral %s c on true
+         cross join lateral (select %s as after_mark offset 0) n)"""
+        .formatted(Newest.narrow("lockstep.cursor", "partition_id, consumer_group", "p.id, r.name", "partition_id", "consumer_group",
+            "committed", "scanned", "marks", "start_offset", "seek_offset"), Backlog.AFTER_MARK);
+
+    private static final String PARTITIONS = """
+        select p.name, p.next_offset,
+            p.has_delayed and exists (select from lockstep.delayed_message d where d.partition_id = p.id offset 0) as has_delayed,
+            p.log_start < p.next_offset and (
+                select coalesce(bool_or(c.scanned is not null or c.after_mark < p.next_offset) or min(c.began) > p.log_start, true)
+                from %s c) as is_awaited, p.id
+        from (select * from lockstep.partition where queue_id = ? and name > ? order by name limit ?) p
+        order by p.name""".formatted(READERS);
+
+    private static final String PLACE = """
+        (select p.* from (select ?::bigint as queue_id, ?::text as name) w cross join lateral %s p where p.id <= ?)"""
+        .formatted(Newest.of("lockstep.partition", "queue_id, name", "w.queue_id, w.name"));
+
+    private static final String END_OF_LOG = "select p.next_offset from %s p".formatted(PLACE);
+
+    /** Ends the rows where their bytes fill a page. */
+    private static final String MEASURED = """
+        select *
+        from (select m.*, sum(coalesce(octet_length(m.payload), 0) + coalesce(octet_length(m.headers), 0)
+                  + coalesce(octet_length(m.transaction_id), 0)) over (order by %%2$s rows between unbounded preceding and 1 preceding)
+                  as bytes_before, count(*) over () as found
+              from (%%1$s) m) m
+        where coalesce(bytes_before, 0) < %d order by %%2$s""".formatted(PAGE_BYTES);
+
+    private static final String DELAYED = MEASURED.formatted("""
+        select d.partition_id, -1::bigint as message_offset, d.due_at, d.message_id, d.transaction_id, d.headers, d.encrypted,
+            case when a.reads_payload then d.payload end as payload, false as is_copy
+        from (select ?::timestamptz as due_at, ?::uuid as message_id, ?::bigint as most, ?::boolean as reads_payload) a
+        cross join %s p
+        cross join lateral (select * from lockstep.delayed_message d
+                            where d.partition_id = p.id and (d.due_at, d.message_id) < (a.due_at, a.message_id)
+                            order by d.due_at desc, d.message_id desc limit a.most) d""".formatted(PLACE), "due_at desc, message_id desc");
+
+    /**
+     * The next offsets before the start of all groups, behind the slowest one, open, or overtaken. A row has no message if that is
+     * cancelled, or if all groups have settled it. One old retry therefore does not make the walk read what has finished since.
+     */
+    private static final String LOG = """
+        with a as materialized (
+            select p.*, greatest(w.first, p.log_start) as first, w.until, w.most, w.reads_payload
+            from (select ?::bigint as first, ?::bigint as until, ?::bigint as most, ?::boolean as reads_payload) w cross join %s p
+        ), reader as materialized (
+            select c.* from a p cross join lateral %s c
+        )
+        """.formatted(PLACE, READERS) + MEASURED.formatted("""
+        select a.id as partition_id, k.message_offset, null::timestamptz as due_at, m.message_id,
+            coalesce(m.replay_of, m.transaction_id) as transaction_id, m.headers, m.encrypted,
+            case when a.reads_payload then m.payload end as payload, m.replay_of is not null or m.only_group is not null as is_copy
+        from a
+        cross join lateral (select coalesce(min(began), 0) as began, min(after_mark) as after_mark from reader) r
+        cross join lateral (
+            (select message_offset from lockstep.message
+             where partition_id = a.id and message_offset >= a.first and message_offset < least(a.until, r.began)
+             order by message_offset limit a.most)
+            union
+            (select message_offset from lockstep.message
+             where partition_id = a.id and message_offset >= greatest(a.first, r.after_mark) and message_offset < a.until
+             order by message_offset limit a.most)
+            union
+            select o.message_offset from reader c cross join lateral (
+                select message_offset from lockstep.open_message
+                where partition_id = c.partition_id and consumer_group = c.consumer_group and message_offset >= a.first
+                  and message_offset < a.until order by message_offset limit a.most) o
+            union
+            select m.message_offset from reader c cross join lateral %s where m.message_offset < a.until
+            order by 1 limit a.most) k
+        left join lateral (
+            select * from lockstep.message m
+            where m.partition_id = a.id and m.message_offset = k.message_offset and %s
+              and (m.message_offset < r.began or not exists (select from reader) or exists (
+                  select from reader c
+                  where coalesce(m.only_group = c.name, true) and not coalesce(%s, m.message_offset < c.after_mark)))
+            offset 0) m on true""".formatted(SharedCursors.overtaken("c", "a.first - 1", "order by m.message_offset + 0 limit a.most"),
+                CancellationRepository.isNotCancelled("m"), SharedCursors.hasSettled("c", "m")), "message_offset");
+
+    /** A queue, and the filter for its messages. */
+    record Search(UUID tenant, String queue, long queueId, MessageFilter filter) {
+    }
+
+    /** @param groups how many are registered */
+    record FoundQueue(long id, UUID publicId, long groups, long newestPartition) {
+    }
+
+    /** @param isAwaited false if all groups are done with its log */
+    record Partition(long id, String name, long end, boolean hasDelayed, boolean isAwaited) {
+    }
+
+    /** What the filter says of a message. */
+    sealed interface Verdict {
+    }
+
+    record Matches(Match match, boolean isCopy) implements Verdict {
+    }
+
+    /** The verdict depends on a payload that cannot be decrypted. */
+    record Unreadable() implements Verdict {
+    }
+
+    record Other() implements Verdict {
+    }
+
+    /**
+     * A message that was looked at.
+     *
+     * @param next the position behind it
+     * @param isLast whether the delayed messages, or the log, have no more
+     */
+    record Seen(Verdict verdict, WalkPosition next, boolean isLast, Optional<UUID> messageId) {
+    }
+
+    @Inject
+    private PayloadCipher cipher;
+
+    Optional<FoundQueue> queue(UUID tenant, String name) {
+        return select(QUEUE, row -> new FoundQueue(row.getLong("id"), Columns.uuid(row, "public_id"), row.getLong("groups"),
+            row.getLong("newest_partition")), tenant, name).first();
+    }
+
+    /** The next partitions by name. */
+    List<Partition> partitions(Search search, String after, long most) {
+        return select(PARTITIONS, row -> new Partition(row.getLong("id"), row.getString("name"), row.getLong("next_offset"),
+            row.getBoolean("has_delayed"), row.getBoolean("is_awaited")), search.queueId(), after, most).list();
+    }
+
+    /** Zero if the partition is gone. */
+    long endOfLog(Search search, WalkPosition at) {
+        return select(END_OF_LOG, row -> row.getLong("next_offset"), search.queueId(), at.partition(), at.newestPartition()).first()
+            .orElse(0L);
+    }
+
+    /** The next delayed messages. */
+    List<Seen> delayed(Search search, WalkPosition at, long most) {
+        Rows<Seen> rows = select(DELAYED, row -> seen(row, search, most,
+                at.before(new DelayedKey(Columns.instant(row, "due_at"), Columns.uuid(row, "message_id")))), at.delayed().dueAt(),
+            at.delayed().messageId(), most, search.filter().readsPayload(), search.queueId(), at.partition(), at.newestPartition());
+        return rows.list();
+    }
+
+    /** The next messages of the log. */
+    List<Seen> log(Search search, WalkPosition at, long most) {
+        return select(LOG, row -> seen(row, search, most, at.inLog(row.getLong("message_offset") + 1, at.end())), at.offset(), at.end(),
+            most, search.filter().readsPayload(), search.queueId(), at.partition(), at.newestPartition()).list();
+    }
+
+    private Seen seen(ResultSet row, Search search, long most, WalkPosition next) throws SQLException {
+        Optional<UUID> id = Optional.ofNullable(Columns.uuid(row, "message_id"));
+        return new Seen(id.isPresent() ? judge(row, search, next.partition(), id.get()) : new Other(), next,
+            row.getRow() == row.getLong("found") && row.getRow() < most, id);
+    }
+
+    private Verdict judge(ResultSet row, Search search, String partition, UUID id) throws SQLException {
+        String stored = row.getString("payload");
+        String payload = stored == null || !row.getBoolean("encrypted") ? stored
+            : cipher.decrypt(stored, new PayloadCipher.Place(search.tenant(), search.queue(), partition, id))
+                .map(bytes -> new String(bytes, StandardCharsets.UTF_8)).orElse(null);
+        String transactionId = row.getString("transaction_id");
+        // without a payload, a filter takes its conditions on data for true
+        if (!search.filter().matches(new MessageFilter.Subject(search.queue(), partition, transactionId,
+                MessageHeaders.ofText(row.getString("headers")), payload))) {
+            return new Other();
+        }
+        return stored != null && payload == null ? new Unreadable()
+            : new Matches(new Match(row.getLong("partition_id"), transactionId, id), row.getBoolean("is_copy"));
+    }
+}
