@@ -3,6 +3,7 @@ package dev.lockstep.backlog;
 import dev.lockstep.group.Backlog;
 import dev.lockstep.group.Cohorts;
 import dev.lockstep.group.SharedCursors;
+import dev.lockstep.message.CancellationRepository;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Conditions;
 import dev.lockstep.platform.database.PipelineRepository;
@@ -23,8 +24,8 @@ public class SlowestReaderRepository extends PipelineRepository {
     private static final String OVERTAKEN = SharedCursors.overtaken("c", "p.log_start - 1", "");
 
     /**
-     * A count reads all partitions and open messages, and the messages between a cursor's marks or among gaps. It gets the ids of the
-     * partitions, or PostgreSQL might search those of all queues.
+     * A count reads all partitions and open messages, the messages between a cursor's marks or among gaps, and the cancelled ones ahead
+     * of a cursor. It gets the ids of the partitions, or PostgreSQL might search those of all queues.
      */
     private static final String OF_SMALL_QUEUE = """
         select array(select id from lockstep.partition where queue_id = q.id order by name limit %d) as ids
@@ -39,6 +40,13 @@ public class SlowestReaderRepository extends PipelineRepository {
                 select from %s union all select from %s
                 union all
                 select from lockstep.message m where m.partition_id = p.id and m.message_offset > %s and m.message_offset < p.swept_end) m
+            offset 10000) and not exists (
+            select from (select * from lockstep.partition where queue_id = q.id order by name limit %1$d) p
+            cross join lateral (
+                select from lockstep.message m
+                where m.partition_id = p.id and m.only_group is not null and m.message_offset < p.only_group_end and m.message_offset
+                    >= greatest(p.log_start, (select min(committed) + 1 from lockstep.cursor where partition_id = p.id)) offset 0) m
+            where p.only_group_end > p.log_start
             offset 10000)"""
         .formatted(UnfinishedRepository.FEW_PARTITIONS, UnfinishedRepository.HAS_MANY_PARTITIONS, OVERTAKEN,
             SharedCursors.early("c", "p.log_start - 1", ""), SharedCursors.defaultMark("c"));
@@ -46,8 +54,8 @@ public class SlowestReaderRepository extends PipelineRepository {
     private static final String LARGEST = """
 
         select coalesce((select sum(unsettled) from backlog group by consumer_group order by 1 desc limit 1),
-                        (select sum(stored) from part), 0)::bigint as messages,
-            exists (select from part where expiring_end > log_start) as may_expire""";
+                        (select sum(%s) from part p), 0)::bigint as messages,
+            exists (select from part where expiring_end > log_start) as may_expire""".formatted(Backlog.UNREAD);
 
     private static final String IS_LIVE = "coalesce(m.expires_at > statement_timestamp(), true)";
 
@@ -72,7 +80,8 @@ public class SlowestReaderRepository extends PipelineRepository {
                   select from (select m.message_offset, m.expires_at from %2$s
                                union all
                                select m.message_offset, m.expires_at from lockstep.message m
-                               where m.partition_id = p.id and m.message_offset >= greatest(r.next_read, %3$s + 1, w.first) and %4$s) m
+                               where m.partition_id = p.id and m.message_offset >= greatest(r.next_read, %3$s + 1, w.first) and %4$s
+                                 and %5$s) m
                   where %1$s
                     and coalesce((select m.message_offset < v.first_offset or m.message_offset = any (v.matches)
                                   from lockstep.filter_verdict v
@@ -88,7 +97,7 @@ public class SlowestReaderRepository extends PipelineRepository {
               left join unnest(?, ?) as w (id, first) on w.id = p.id
               group by r.consumer_group) readers""".formatted(IS_LIVE,
             SharedCursors.overtaken("c", "greatest(p.log_start, w.first) - 1", "and coalesce(m.only_group = c.consumer_group, true)"),
-            SharedCursors.defaultMark("c"), SharedCursors.isAfterMark("c", "m"));
+            SharedCursors.defaultMark("c"), SharedCursors.isAfterMark("c", "m"), CancellationRepository.isNotCancelled("m"));
 
     private record Largest(long messages, boolean mayExpire) {
     }

@@ -56,7 +56,7 @@ public class BacklogRepository extends PipelineRepository {
     // the sums are over all partitions, also those beyond the limit; a queue without groups has everything before it
     private static final String DEPTH = """
         , depth as materialized (
-            select p.name, p.cohort, p.partitions, coalesce(b.unsettled, p.stored) as pending, coalesce(b.leased, 0) as processing
+            select p.name, p.cohort, p.partitions, coalesce(b.unsettled, %s) as pending, coalesce(b.leased, 0) as processing
             from part p
             full join (select * from backlog where consumer_group = (select name from chosen)) b on b.partition_id = p.id
         ), listed as (
@@ -77,7 +77,7 @@ public class BacklogRepository extends PipelineRepository {
               from depth) t
         cross join listed l
         order by l.name
-        limit ?""".formatted(StoredMessages.count("v"), MAX_PARTITIONS);
+        limit ?""".formatted(Backlog.UNREAD, StoredMessages.count("v"), MAX_PARTITIONS);
     private static final String DEPTH_OF_GROUP = Cohorts.of(Backlog.OF_QUEUE).forOneGroup().forSums() + """
         , chosen as (select distinct name from queue_group)""" + DEPTH;
     private static final String DEPTH_OF_SLOWEST = Cohorts.of(Backlog.OF_QUEUE).forSums() + SLOWEST_OF_QUEUE + """
@@ -85,20 +85,18 @@ public class BacklogRepository extends PipelineRepository {
 
     private static final String LARGEST = SLOWEST_OF_PARTITION + """
         , largest as (
-            select p.id, p.queue_id, p.name, coalesce(s.next_read, p.log_start) as next_read, p.next_offset,
-                   coalesce(s.unsettled, p.stored) as unsettled, coalesce(s.leased, 0) as leased, s.retrying
+            select p.id, p.queue_id, p.name, coalesce(s.next_read, p.log_start) as next_read,
+                   coalesce(s.unsettled, %s) as unsettled, coalesce(s.leased, 0) as leased, s.retrying
             from part p
             left join slowest s on s.partition_id = p.id
             order by unsettled desc, p.id
             limit ?
         )
         select l.id, q.name as queue, l.name as partition, l.unsettled, l.leased, l.retrying,
-               round(extract(epoch from clock_timestamp() - m.created_at))::bigint as lag
+               round(extract(epoch from clock_timestamp() - case when l.unsettled > 0 then %s end))::bigint as lag
         from largest l
         cross join lateral (select name from lockstep.queue where id = l.queue_id offset 0) q
-        left join lateral (select created_at from lockstep.message
-                           where partition_id = l.id and message_offset = l.next_read and l.next_read < l.next_offset offset 0) m on true
-        order by l.unsettled desc, l.id""";
+        order by l.unsettled desc, l.id""".formatted(Backlog.UNREAD, Backlog.firstCreated("l.id", "l.next_read"));
 
     private static final String SPREAD = Cohorts.of(Backlog.OF_TENANT).forAges() + """
         , lag as (

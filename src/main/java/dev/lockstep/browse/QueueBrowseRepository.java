@@ -47,12 +47,13 @@ public class QueueBrowseRepository extends PipelineRepository {
     // a message's mean size is that of the newest four of each of eight partitions
     private static final String SUMMARIES = Cohorts.of("p.queue_id = any (?)").forSums() + BacklogRepository.SLOWEST_OF_QUEUE + """
         select q.id, coalesce(t.partitions, 0) as partitions, coalesce(t.non_empty, 0) as non_empty, coalesce(t.total, 0) as total,
-               coalesce(s.unsettled, t.total, 0) as unsettled, coalesce(s.leased, 0) as leased, coalesce(z.bytes, 0) as bytes,
+               coalesce(s.unsettled, t.unread, 0) as unsettled, coalesce(s.leased, 0) as leased, coalesce(z.bytes, 0) as bytes,
                (select count(*) from lockstep.dead_letter d where d.queue_id = q.id) as dead_letters
         from unnest(?) with ordinality as q (id, place)
         left join (select queue_id, sum(partitions)::bigint as partitions,
-                          sum(partitions) filter (where next_offset > log_start)::bigint as non_empty, sum(stored)::bigint as total
-                   from part group by queue_id) t on t.queue_id = q.id
+                          sum(partitions) filter (where next_offset > log_start)::bigint as non_empty, sum(stored)::bigint as total,
+                          sum(%s)::bigint as unread
+                   from part p group by queue_id) t on t.queue_id = q.id
         left join slowest s on s.queue_id = q.id
         cross join lateral (
             select avg(m.bytes)::bigint as bytes
@@ -62,7 +63,7 @@ public class QueueBrowseRepository extends PipelineRepository {
                 where partition_id = p.id and message_offset >= p.log_start
                 order by message_offset desc
                 limit 4) m) z
-        order by q.place""".formatted(BYTES);
+        order by q.place""".formatted(Backlog.UNREAD, BYTES);
 
     /** Joins the first and the last message of partition {@code p}, with their sizes. */
     private static final String FIRST_AND_LAST = """
@@ -79,7 +80,7 @@ public class QueueBrowseRepository extends PipelineRepository {
         p.id = any (array(select i.id from lockstep.partition i where i.queue_id = ? order by i.name limit ? offset ?))""")
         + BacklogRepository.SLOWEST_OF_PARTITION + """
         select p.id, p.name, p.created_at, p.stored as total,
-               coalesce(b.unsettled, p.stored) as unsettled, coalesce(b.leased, 0) as leased, l.dead_letters,
+               coalesce(b.unsettled, %s) as unsettled, coalesce(b.leased, 0) as leased, l.dead_letters,
                coalesce(c.consumed, 0) as consumed, c.consumed_at, first.created_at as oldest, last.created_at as newest,
                greatest(p.created_at, p.last_created_at, c.consumed_at, c.leased_at) as last_activity,
                coalesce(p.stored * (first.bytes + last.bytes) / 2, 0) as bytes
@@ -89,7 +90,7 @@ public class QueueBrowseRepository extends PipelineRepository {
         cross join lateral (
             select sum(%s)::bigint as consumed, max(last_consumed_at) as consumed_at, max(lease_acquired_at) as leased_at
             from lockstep.cursor k where partition_id = p.id) c
-        """.formatted(SharedCursors.settledCount("k")) + FIRST_AND_LAST + "order by p.name";
+        """.formatted(Backlog.UNREAD, SharedCursors.settledCount("k")) + FIRST_AND_LAST + "order by p.name";
 
     private static final String LANES = """
         select q.public_id, q.name, q.created_at, (select count(*) from lockstep.partition p where p.queue_id = q.id) as partitions

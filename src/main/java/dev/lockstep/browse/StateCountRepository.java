@@ -27,13 +27,13 @@ public class StateCountRepository extends PipelineRepository {
     private static final String GROUPS = Cohorts.of(Backlog.OF_QUEUE).forSums() + """
 
         select coalesce(b.consumer_group, g.name) as consumer_group, g.message_filter, g.description, b.leased, b.retrying,
-            coalesce(b.unsettled, t.stored) as unsettled
+            coalesce(b.unsettled, t.unread) as unsettled
         from (select consumer_group, sum(unsettled)::bigint as unsettled, sum(leased)::bigint as leased, sum(retrying)::bigint as retrying
           from backlog group by consumer_group) b
         full join (select * from lockstep.consumer_group where queue_id = ?) g on g.name = b.consumer_group
-        right join (select sum(stored)::bigint as stored from part) t on true
+        right join (select sum(%s)::bigint as unread from part p) t on true
         order by 1
-        limit 1000""";
+        limit 1000""".formatted(Backlog.UNREAD);
 
     private static final String DEAD = """
         select consumer_group, count(*) as dead

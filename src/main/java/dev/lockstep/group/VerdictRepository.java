@@ -42,7 +42,8 @@ public class VerdictRepository extends PipelineRepository {
             where m.partition_id = a.partition_id and m.message_offset = j.message_offset and m.only_group = '%s' offset 0) as is_match
         from (select ?::bigint as queue_id, ?::text as consumer_group, ?::bigint as partition_id) a cross join lateral (%s) j
         where j.is_match is not null"""
-        .formatted(CancellationRepository.NO_GROUP, on("unnest(?) as m (message_offset)", "a.queue_id", "a"));
+        .formatted(CancellationRepository.NO_GROUP, on("unnest(?) as m (message_offset)", "a.queue_id", "a.consumer_group",
+            "a.partition_id"));
     private static final String FORGET = "delete from " + ROWS + " and end_offset <= ?";
     private static final String FORGET_UNLESS_CONTINUED =
         "delete from %1$s and ? <> (select end_offset from %1$s order by end_offset desc limit 1)".formatted(ROWS);
@@ -57,11 +58,10 @@ public class VerdictRepository extends PipelineRepository {
      * A query that gives each {@code message_offset} of the rows {@code m} its verdict {@code is_match}, or null. They may lie far apart.
      * It collects the matches once for each stretch of 2,048 offsets, and {@code width_bucket} searches them by bisection.
      */
-    static String on(String messages, String queueId, String cursor) {
+    static String on(String messages, String queueId, String group, String partitionId) {
         String rows = """
             lockstep.filter_verdict v
-            where v.queue_id = %1$s and v.consumer_group = %2$s.consumer_group and v.partition_id = %2$s.partition_id"""
-            .formatted(queueId, cursor);
+            where v.queue_id = %s and v.consumer_group = %s and v.partition_id = %s""".formatted(queueId, group, partitionId);
         return """
             select x as message_offset,
                 case when x >= k.first and x < k.until then k.matches[width_bucket(x, k.matches)] is not distinct from x end as is_match

@@ -90,11 +90,8 @@ public class StatisticsRepository extends PipelineRepository {
                    case when b.is_shared then 0 else b.unsettled - 1 end as behind,
                    case when b.is_shared then (
                        select (extract(epoch from least(min(case when o.lease_id is null then o.due_at else b.last_consumed_at end),
-                           case when count(*) < b.unsettled then (
-                               select m.created_at from lockstep.message m
-                               where m.partition_id = b.partition_id and m.message_offset >= b.first_undelivered
-                               order by m.message_offset limit 1) end
-                           )) * 1000000)::bigint
+                           case when count(*) < b.unsettled then""" + Backlog.firstCreated("b.partition_id", "b.first_undelivered") + """
+                           end)) * 1000000)::bigint
                        from lockstep.open_message o
                        where o.partition_id = b.partition_id and o.consumer_group = b.consumer_group and o.message_offset >= b.next_read)
                    else (extract(epoch from b.not_before) * 1000000)::bigint end as due, e.released, e.released - e.delay as undelayed
@@ -118,9 +115,9 @@ public class StatisticsRepository extends PipelineRepository {
             union all
             select u.queue_id, null, sum(u.unsettled)::bigint, 0, 0, min(array[u.oldest, u.id]) filter (where u.unsettled > 0), null,
                    null, null, null, 0, null
-            from (select p.queue_id, p.id, p.stored as unsettled, (extract(epoch from coalesce((
-                             select m.created_at from lockstep.message m where m.partition_id = p.id and m.message_offset = p.log_start
-                         ), p.incoming_since)) * 1000000)::bigint as oldest
+            from (select p.queue_id, p.id,""" + Backlog.UNREAD + " as unsettled, (extract(epoch from coalesce("
+        + Backlog.firstCreated("p.id", "p.log_start") + """
+                         , p.incoming_since)) * 1000000)::bigint as oldest
                   from part p
                   where p.queue_id not in (select queue_id from queue_group)) u
             group by u.queue_id

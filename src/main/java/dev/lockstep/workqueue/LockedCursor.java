@@ -1,9 +1,11 @@
 package dev.lockstep.workqueue;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -27,16 +29,34 @@ record LockedCursor(HandOutDecision.State state, boolean hasDue, long end, @Null
         COPIED
     }
 
+    /** All matches of a filter that have the default priority, and wait up to an offset. */
+    record UsualPage(List<Item> items, long readTo) {
+    }
+
     /** Whether its queue is ordered again, and it has nothing left that needs sharing. */
     boolean isDrained() {
         return state.order() == HandOutDecision.Order.BY_OFFSET && Collections.min(marks) >= state.end()
             && state.items().stream().noneMatch(item -> item.source() == Item.Source.OPEN);
     }
 
-    /** The same for a group that wants only these of the messages that are not open yet. */
-    LockedCursor matching(Set<Long> offsets) {
-        return with(state.readTo(), state.items().stream()
-            .map(item -> item.source() == Item.Source.OPEN || offsets.contains(item.offset()) ? item : item.unwanted()).toList());
+    /** The offset before which no message of the default priority waits. */
+    long firstUsual() {
+        return state.items().stream().filter(Item::isFreshAndUsual).mapToLong(Item::offset).min()
+            .orElse(state.readTo().get(Item.USUAL_PRIORITY) + 1);
+    }
+
+    /** Of the messages with a priority that are not open yet. */
+    List<Long> offsetsWithPriority() {
+        return state.items().stream().filter(item -> item.source() != Item.Source.OPEN && !item.isFreshAndUsual()).map(Item::offset)
+            .toList();
+    }
+
+    /** The same for a group that wants only some of the {@link #offsetsWithPriority}, and has its own page of the default priority. */
+    LockedCursor matching(Set<Long> offsets, UsualPage usual) {
+        List<Long> readTo = new ArrayList<>(state.readTo());
+        readTo.set(Item.USUAL_PRIORITY, usual.readTo());
+        return with(readTo, Stream.concat(usual.items().stream(), state.items().stream().filter(item -> !item.isFreshAndUsual())
+            .map(item -> item.source() == Item.Source.OPEN || offsets.contains(item.offset()) ? item : item.unwanted())).toList());
     }
 
     LockedCursor with(List<Long> readTo, List<Item> items) {

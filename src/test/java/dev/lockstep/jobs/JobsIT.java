@@ -290,16 +290,16 @@ class JobsIT {
     @Test
     void isCountedAndAudited() {
         TestJobs jobs = TestJobs.create(broker, true).push("a");
-        double before = cancelledSoFar();
+        double before = cancelledSoFar(http);
 
         assertEquals(List.of("cancelled", "absent"), List.of(jobs.cancel("a"), jobs.cancel("a")));
 
-        assertEquals(before + 1, cancelledSoFar());
+        assertEquals(before + 1, cancelledSoFar(http));
         assertEquals(2,
             database.number("select count(*) from lockstep.audit_entry where action = ?", "DELETE " + Http.contextRoot() + jobs.path("a")));
     }
 
-    private double cancelledSoFar() {
+    static double cancelledSoFar(Http http) {
         return http.get("/metrics/prometheus").text().lines().filter(line -> line.startsWith("lockstep_messages_cancelled_total"))
             .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ')))).sum();
     }

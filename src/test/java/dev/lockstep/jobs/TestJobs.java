@@ -60,6 +60,24 @@ public record TestJobs(Broker broker, String queue) {
         return cancel(name + "?abort=true");
     }
 
+    /** One page of a cancellation by a filter. */
+    public Response cancelPage(Map<String, Object> body) {
+        return broker.http().post("/api/v1/resources/queues/" + queue + "/cancel-jobs", body);
+    }
+
+    /** Walks to the end, and returns the sums of cancelled, running, finished and unreadable. */
+    public List<Integer> cancelAll(String where, Map<String, Object> fields) {
+        Map<String, Object> body = new HashMap<>(fields);
+        body.put("where", where);
+        List<JsonNode> pages = new ArrayList<>();
+        do {
+            pages.add(ok(cancelPage(body)));
+            body.put("after", pages.get(pages.size() - 1).path("next").textValue());
+        } while (body.get("after") != null);
+        return Stream.of("cancelled", "running", "finished", "unreadable")
+            .map(count -> pages.stream().mapToInt(page -> page.get(count).asInt()).sum()).toList();
+    }
+
     CompletableFuture<String> cancelAsync(String name) {
         return broker.http().sendAsync("DELETE", path(name), null).thenApply(response -> ok(response).get("outcome").asText());
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.jobs.TestJobs;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.security.Caller;
@@ -97,6 +98,18 @@ interface EncryptedDeadLetters extends OperatedServer {
         assertEquals(Collections.nCopies(601, secret), server().http().get("/api/v1/dlq/export?queue=" + queue).text().lines()
             .map(line -> Json.read(line).get("payload").asText()).toList());
         assertEquals(quoted("public"), database().text("select payload from lockstep.dead_letter" + OF_QUEUE, open));
+    }
+
+    @Test
+    default void aFilterCancelsNoJobWhosePayloadNoKeyOpens() {
+        TestJobs jobs = new TestJobs(broker(), encrypted("filtered", Map.of()));
+        push(jobs.queue(), "p", "wrong", "lost", "right");
+        jobs.push(Map.of("delayMs", 3_600_000, "payload", "wrong"), "later");
+        sealMessageWith(LOST_KEY, jobs.queue(), 1, "lost");
+
+        assertEquals(List.of(2, 0, 0, 1), jobs.cancelAll("data != 'right'", Map.of()));
+        assertEquals(List.of(0, 0, 0, 0), jobs.cancelAll("data exists and partition = 'q'", Map.of()));
+        assertEquals(List.of(2, 0, 0, 0), jobs.cancelAll("partition = 'p'", Map.of()));
     }
 
     @Test

@@ -48,6 +48,8 @@ interface OvertakenJobs {
             ok(http.post("/api/v1/pull/peek", Map.of("queue", jobs.queue()))).findValuesAsText("data")));
         readers.put("pending messages", () -> assertEquals(List.of("last", "low"),
             ok(http.get("/api/v1/messages?status=pending&queue=" + jobs.queue())).findValuesAsText("transactionId")));
+        readers.put("cancellation by a filter",
+            () -> assertEquals(List.of(2, 0, 0, 0), jobs.cancelAll("data exists", Map.of("dryRun", true))));
         readers.put("status", () -> assertEquals("waiting", jobs.state("low")));
         readers.put("partition", () -> assertEquals(200, http.get("/api/v1/resources/partitions/" + partition).status()));
         readers.put("maxBacklog", () -> assertEquals(429, broker().push(jobs.configure("maxBacklog", 2).queue(), null, null, 1).status()));
