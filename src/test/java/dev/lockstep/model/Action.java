@@ -47,6 +47,7 @@ enum Action {
     BESIDE(6, Action::beside),
     JOB_STATUS(5, JobSender::status),
     CANCEL(6, JobSender::cancel),
+    CANCEL_BY_FILTER(4, JobSender::cancelByFilter),
     REPLAY(6, Action::replay),
     REMOVE_LETTER(3, Action::removeLetter),
     BACKOFF(2, Action::backoff),

@@ -4,6 +4,8 @@ import static dev.lockstep.model.Judge.require;
 
 import dev.lockstep.model.Letters.Place;
 import dev.lockstep.model.Task.Retries;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,6 +22,9 @@ final class JobRules {
     /** The first state that a group has is that of the job. A group that does not count has none. */
     private static final List<String> STATES = List.of("dead", "running", "retrying", "waiting", "settled", "none");
     private static final Set<String> FINISHED = Set.of("dead", "settled");
+    private static final Set<String> AWAITED = Set.of("retrying", "waiting");
+    /** The outcomes that a cancellation by a filter counts. */
+    static final List<String> COUNTED = List.of("cancelled", "running", "finished");
 
     private final Model queue;
     /** Partition and offset of the stored messages that were cancelled. */
@@ -159,13 +164,68 @@ final class JobRules {
         };
         require(isAllowed, "the cancellation of %s is %s, but its groups have %s", job, outcome, states);
         if (outcome.equals("cancelled")) {
-            List<Message> left = job.stream().filter(message -> isStored(message) || queue.delayed.contains(message)).toList();
-            if (left.stream().allMatch(Message::isReplay)) {
-                queue.partitions.get(partition).originals.remove(id);
-            }
-            left.forEach(this::remove);
-            freed.put(partition, id);
+            remove(job, id);
         }
+    }
+
+    /** The messages that are stored or delayed. */
+    Stream<Message> uncancelled() {
+        return Stream.concat(queue.delayed.stream(), queue.partitions.values().stream().flatMap(one -> one.stored.values().stream())
+            .filter(message -> !isCancelled(message)));
+    }
+
+    /** Each job that matches has the outcome of a single cancellation. One that no group waits for need not be counted. */
+    void cancelAll(Predicate<Message> filter, List<Integer> counts) {
+        List<List<Message>> jobs = uncancelled().filter(filter)
+            .map(match -> named(match.partition(), match.firstId()).filter(one -> one.number() == match.number())
+                .sorted(Comparator.comparingLong(Message::offset)).toList()).distinct().toList();
+        List<String> outcomes = jobs.stream().map(this::anyOutcome).toList();
+        require(counts.equals(COUNTED.stream().map(outcome -> Collections.frequency(outcomes, outcome)).toList()),
+            "%s are %s, but the counts are %s", jobs, outcomes, counts);
+        for (int i = 0; i < jobs.size(); i++) {
+            if (outcomes.get(i).equals("cancelled")) {
+                remove(jobs.get(i), jobs.get(i).get(0).firstId());
+            }
+        }
+    }
+
+    private String anyOutcome(List<Message> job) {
+        List<Reader> readers = readers(job.get(0).partition()).toList();
+        if (queue.delayed.containsAll(job)) {
+            return "cancelled";
+        }
+        if (readers.stream().anyMatch(reader -> job.stream().anyMatch(message -> reader.isLeased(message.offset())))) {
+            return "running";
+        }
+        List<Set<String>> ofJob = readers.stream().map(reader -> states(reader, job)).toList();
+        List<Set<String>> ofMessages = readers.stream().flatMap(reader -> job.stream().map(message -> states(reader, message))).toList();
+        boolean isOpen = readers.stream().anyMatch(reader -> job.stream().anyMatch(message -> reader.open.containsKey(message.offset())));
+        List<String> allowed = new ArrayList<>();
+        if (ofJob.stream().noneMatch(FINISHED::containsAll)) {
+            allowed.add("cancelled");
+        }
+        if (ofJob.stream().flatMap(Set::stream).anyMatch(FINISHED::contains)
+            && (isOpen || ofMessages.stream().flatMap(Set::stream).anyMatch(AWAITED::contains))) {
+            allowed.add("finished");
+        }
+        if (ofMessages.stream().noneMatch(AWAITED::containsAll)) {
+            allowed.add("uncounted");
+        }
+        int chosen = 0;
+        while (chosen < allowed.size() - 1 && queue.either()) {
+            chosen++;
+        }
+        return allowed.get(chosen);
+    }
+
+    private void remove(List<Message> job, String id) {
+        String partition = job.get(0).partition();
+        List<Message> left = job.stream().filter(message -> isStored(message) || queue.delayed.contains(message)).toList();
+        if (left.stream().allMatch(Message::isReplay)) {
+            queue.partitions.get(partition).originals.remove(id);
+        }
+        left.forEach(this::remove);
+        freed.put(partition, id);
     }
 
     /** An abort ends the leases of a job that is not finished, unless that would hit an earlier job. Then it cancels the job. */

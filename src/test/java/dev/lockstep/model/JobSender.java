@@ -3,6 +3,7 @@ package dev.lockstep.model;
 import static dev.lockstep.model.ServedQueue.fields;
 import static dev.lockstep.model.ServedQueue.ok;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -49,6 +50,37 @@ record JobSender(History history, String partition, String id) {
                 sender.cancel();
             }
         });
+    }
+
+    /** An operator counts a few jobs of one kind, and cancels them page by page. */
+    static void cancelByFilter(History history) {
+        List<Message> known = history.model().jobs.uncancelled().toList();
+        if (known.isEmpty() || history.model().hasReleasedNode) {
+            return;
+        }
+        int first = history.dice.among(known).number();
+        int end = first + history.dice.of(1, 3, 6);
+        Filter filter = history.dice.of(Filter.values());
+        String where = "%s and data.number >= %d and data.number < %d".formatted(filter.where, first, end);
+        List<Integer> counted = walk(history, where, true);
+        List<Integer> counts = walk(history, where, false);
+        history.log("cancel where %s -> cancelled, running and finished are %s", where, counts);
+        Judge.require(counted.equals(counts), "the dry run has counted %s", counted);
+        history.tell(model -> model.jobs.cancelAll(filter.matches.and(one -> one.number() >= first && one.number() < end), counts));
+    }
+
+    private static List<Integer> walk(History history, String where, boolean dryRun) {
+        int limit = history.dice.of(1, 2, 1000);
+        List<JsonNode> pages = new ArrayList<>();
+        String after = null;
+        do {
+            JsonNode page = ok(history.queue.post("resources/queues/" + history.queue.name + "/cancel-jobs",
+                fields("where", where, "dryRun", dryRun, "limit", limit, "after", after)));
+            Judge.require(page.get("cancelled").asInt() <= limit, "%s is beyond the limit of %d", page, limit);
+            pages.add(page);
+            after = page.path("next").textValue();
+        } while (after != null);
+        return JobRules.COUNTED.stream().map(count -> pages.stream().mapToInt(page -> page.get(count).asInt()).sum()).toList();
     }
 
     private void status() {

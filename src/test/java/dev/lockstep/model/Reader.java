@@ -105,9 +105,10 @@ final class Reader {
         return partition.stored.values().stream().filter(message -> !message.groups().contains(group));
     }
 
-    /** The depth counts each unsettled message once. Until the group comes to them, it may count expired ones and those of others. */
+    /** The depth counts each unsettled message once. Until the group comes to them, it may count expired ones and replays for others. */
     void depth(long pending) {
-        long most = open.size() + unfiled().count() + ofOthers().filter(message -> message.offset() >= passed).count();
+        long most = open.size() + unfiled().count() + ofOthers()
+            .filter(message -> message.offset() >= passed && (queue.hasReleasedNode || !queue.jobs.isCancelled(message))).count();
         require(pending >= open.size() && pending <= most, "the depth of %s is %d, not %d to %d", name, pending, open.size(), most);
     }
 

@@ -13,6 +13,7 @@ enum Route {
     ACKING_STEP("POST transaction", Commit.SETTLEMENT, Recovery.KEY, ""),
     TIMER("(POST|DELETE) timers.*", Commit.TIMER, Recovery.KEY, ""),
     CANCEL("DELETE .*/jobs/.*", Commit.CANCELLATION, Recovery.KEY, "{\"outcome\":\"cancelled\"}"),
+    CANCEL_BY_FILTER("POST .*/cancel-jobs", Commit.CANCELLATION, Recovery.NONE, ""),
     EXTEND("POST lease/.*", Commit.SETTLEMENT, Recovery.REPEAT, ""),
     SEEK("POST .*/seek", Commit.SETTLEMENT, Recovery.REPEAT, ""),
     PURGE("DELETE .*/messages", Commit.PURGE, Recovery.REPEAT, ""),
