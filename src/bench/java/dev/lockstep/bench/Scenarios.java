@@ -68,6 +68,8 @@ final class Scenarios {
             all.add(new CampaignScenario(true, hasReaders));
             all.add(new CampaignScenario(false, hasReaders));
         }
+        all.add(new CancelScenario("cancel-work", false));
+        all.add(new CancelScenario("cancel-ordered", true));
         // last, because their trigger stays
         all.add(new ClosedLoop("lanes-push", false, CLIENTS_OF_LANES, new LanesComparison(new PushComparison("lanes-push", 1, CLIENTS_OF_LANES))));
         all.add(new ClosedLoop("lanes-step", false, CLIENTS_OF_LANES, new LanesComparison(new StepComparison("lanes-step", 1, false, false, 7))));

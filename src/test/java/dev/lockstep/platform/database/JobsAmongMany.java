@@ -38,6 +38,17 @@ interface JobsAmongMany {
     }
 
     @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    default void aCancellationByAFilterReadsAFewRowsForEachJob(boolean ordered) {
+        TestJobs jobs = backlog(3000, ordered);
+        int limit = 200;
+
+        long read = rows(() -> assertEquals(200, jobs.cancelPage(Map.of("where", "data exists", "limit", limit)).status()));
+
+        assertTrue(read >= 100 && read < 15 * limit, read + " rows");
+    }
+
+    @ParameterizedTest
     @CsvSource({"true, false", "true, true", "false, false"})
     default void aPopBeforeACancelledJobReadsNoMoreRows(boolean ordered, boolean isAnalyzed) {
         database().execute("truncate lockstep.message");
