@@ -7,6 +7,7 @@ import dev.lockstep.group.MatchRepository;
 import dev.lockstep.group.SharedCursors;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashSet;
@@ -30,14 +31,17 @@ public class NextMessageRepository extends PipelineRepository {
               and coalesce(m.only_group, a.consumer_group) = a.consumer_group
             order by m.message_offset limit 1) m""".formatted(Newest.of("lockstep.partition", "id", "a.partition_id"));
 
-    private static final String IS_DRAINED = """
+    private static final String IS_DRAINED = Sql.of("""
         select from (select ?::bigint as partition_id, ?::text as consumer_group) a
-        cross join lateral %s c
-        cross join lateral %s p
-        where (select q.ordered from lockstep.queue q where q.id = p.queue_id) and %s <= c.committed and not exists (
+        cross join lateral ${cursor} c
+        cross join lateral ${partition} p
+        where (select q.ordered from lockstep.queue q where q.id = p.queue_id) and ${lastHandedOut} <= c.committed and not exists (
             select from lockstep.open_message o
-            where o.partition_id = a.partition_id and o.consumer_group = a.consumer_group and o.message_offset >= p.log_start offset 0)"""
-        .formatted(Cursors.NEWEST, Newest.of("lockstep.partition", "id", "a.partition_id"), SharedCursors.lastHandedOut("c"));
+            where o.partition_id = a.partition_id and o.consumer_group = a.consumer_group and o.message_offset >= p.log_start offset 0)""")
+        .with("cursor", Cursors.NEWEST)
+        .with("partition", Newest.of("lockstep.partition", "id", "a.partition_id"))
+        .with("lastHandedOut", SharedCursors.lastHandedOut("c"))
+        .text();
 
     private static final String FILTER = """
         select p.name, g.message_filter

@@ -9,6 +9,7 @@ import dev.lockstep.cursor.OpenMessageWriteRepository;
 import dev.lockstep.group.SharedCursors;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.Sql;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.database.TransactionIds;
 import dev.lockstep.step.Ack;
@@ -45,10 +46,14 @@ public final class OpenMessageRepository {
             from lockstep.open_message o where %s and (a.token is null or o.lease_id = a.token) for update) o"""
         .formatted(ACKED, OpenMessageWriteRepository.SAME);
 
-    private static final String SETTLED = """
+    private static final String SETTLED = Sql.of("""
         select a.partition_id, a.consumer_group, a.transaction_id, a.message_offset
-        from %s cross join lateral %s c
-        where c.scanned is not null and %s""".formatted(ACKED, Cursors.NEWEST, SharedCursors.hasSettled("c", "a"));
+        from ${acked} cross join lateral ${cursor} c
+        where c.scanned is not null and ${hasSettled}""")
+        .with("acked", ACKED)
+        .with("cursor", Cursors.NEWEST)
+        .with("hasSettled", SharedCursors.hasSettled("c", "a"))
+        .text();
 
     private OpenMessageRepository() {
     }

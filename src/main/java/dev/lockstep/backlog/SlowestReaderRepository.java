@@ -7,6 +7,7 @@ import dev.lockstep.message.CancellationRepository;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Conditions;
 import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Sql;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.queue.BacklogBound;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -27,29 +28,34 @@ public class SlowestReaderRepository extends PipelineRepository {
      * A count reads all partitions and open messages, the messages between a cursor's marks or among gaps, and the cancelled ones ahead
      * of a cursor. It gets the ids of the partitions, or PostgreSQL might search those of all queues.
      */
-    private static final String OF_SMALL_QUEUE = """
-        select array(select id from lockstep.partition where queue_id = q.id order by name limit %d) as ids
+    private static final String OF_SMALL_QUEUE = Sql.of("""
+        select array(select id from lockstep.partition where queue_id = q.id order by name limit ${fewPartitions}) as ids
         from (select ?::bigint as id) q
-        where not %s and not exists (
+        where not ${hasManyPartitions} and not exists (
             select from lockstep.open_message
             where partition_id = (select id from lockstep.partition where queue_id = q.id and name = 'Default' limit 1)
             order by consumer_group, message_offset offset 10000) and not exists (
             select from (select * from lockstep.partition where queue_id = q.id and name = 'Default' limit 1) p
             cross join lateral (select * from lockstep.cursor where partition_id = p.id and marks is not null offset 0) c
             cross join lateral (
-                select from %s union all select from %s
+                select from ${overtaken} union all select from ${early}
                 union all
-                select from lockstep.message m where m.partition_id = p.id and m.message_offset > %s and m.message_offset < p.swept_end) m
+                select from lockstep.message m where m.partition_id = p.id and m.message_offset > ${defaultMark} \
+        and m.message_offset < p.swept_end) m
             offset 10000) and not exists (
-            select from (select * from lockstep.partition where queue_id = q.id order by name limit %1$d) p
+            select from (select * from lockstep.partition where queue_id = q.id order by name limit ${fewPartitions}) p
             cross join lateral (
                 select from lockstep.message m
                 where m.partition_id = p.id and m.only_group is not null and m.message_offset < p.only_group_end and m.message_offset
                     >= greatest(p.log_start, (select min(committed) + 1 from lockstep.cursor where partition_id = p.id)) offset 0) m
             where p.only_group_end > p.log_start
-            offset 10000)"""
-        .formatted(UnfinishedRepository.FEW_PARTITIONS, UnfinishedRepository.HAS_MANY_PARTITIONS, OVERTAKEN,
-            SharedCursors.early("c", "p.log_start - 1", ""), SharedCursors.defaultMark("c"));
+            offset 10000)""")
+        .with("fewPartitions", UnfinishedRepository.FEW_PARTITIONS)
+        .with("hasManyPartitions", UnfinishedRepository.HAS_MANY_PARTITIONS)
+        .with("overtaken", OVERTAKEN)
+        .with("early", SharedCursors.early("c", "p.log_start - 1", ""))
+        .with("defaultMark", SharedCursors.defaultMark("c"))
+        .text();
 
     private static final String LARGEST = """
 
@@ -68,21 +74,22 @@ public class SlowestReaderRepository extends PipelineRepository {
         where p.queue_id = ? and p.expiring_end > p.log_start + 100""".formatted(IS_LIVE);
 
     /** The same as {@link #LARGEST} without expired messages. It reads the others, up to a limit for each reader and partition. */
-    private static final String LARGEST_LIVE = """
+    private static final String LARGEST_LIVE = Sql.of("""
 
         select coalesce(max(messages), 0)::bigint as messages
         from (select sum(case when p.expiring_end <= r.next_read then r.unsettled else least(r.unsettled, (select count(*) from (
                   select from lockstep.open_message o
                   cross join lateral (select * from lockstep.message where partition_id = p.id and message_offset = o.message_offset
                                       offset 0) m
-                  where o.partition_id = p.id and o.consumer_group = r.consumer_group and %1$s
+                  where o.partition_id = p.id and o.consumer_group = r.consumer_group and ${isLive}
                   union all
-                  select from (select m.message_offset, m.expires_at from %2$s
+                  select from (select m.message_offset, m.expires_at from ${overtaken}
                                union all
                                select m.message_offset, m.expires_at from lockstep.message m
-                               where m.partition_id = p.id and m.message_offset >= greatest(r.next_read, %3$s + 1, w.first) and %4$s
-                                 and %5$s) m
-                  where %1$s
+                               where m.partition_id = p.id and m.message_offset >= greatest(r.next_read, ${defaultMark} + 1, w.first) \
+        and ${isAfterMark}
+                                 and ${isNotCancelled}) m
+                  where ${isLive}
                     and coalesce((select m.message_offset < v.first_offset or m.message_offset = any (v.matches)
                                   from lockstep.filter_verdict v
                                   where v.queue_id = p.queue_id and v.consumer_group = r.consumer_group and v.partition_id = p.id
@@ -95,9 +102,14 @@ public class SlowestReaderRepository extends PipelineRepository {
               left join lateral (select * from lockstep.cursor where partition_id = p.id and consumer_group = r.consumer_group limit 1) c
                   on true
               left join unnest(?, ?) as w (id, first) on w.id = p.id
-              group by r.consumer_group) readers""".formatted(IS_LIVE,
-            SharedCursors.overtaken("c", "greatest(p.log_start, w.first) - 1", "and coalesce(m.only_group = c.consumer_group, true)"),
-            SharedCursors.defaultMark("c"), SharedCursors.isAfterMark("c", "m"), CancellationRepository.isNotCancelled("m"));
+              group by r.consumer_group) readers""")
+        .with("isLive", IS_LIVE)
+        .with("overtaken",
+            SharedCursors.overtaken("c", "greatest(p.log_start, w.first) - 1", "and coalesce(m.only_group = c.consumer_group, true)"))
+        .with("defaultMark", SharedCursors.defaultMark("c"))
+        .with("isAfterMark", SharedCursors.isAfterMark("c", "m"))
+        .with("isNotCancelled", CancellationRepository.isNotCancelled("m"))
+        .text();
 
     private record Largest(long messages, boolean mayExpire) {
     }

@@ -18,6 +18,7 @@ import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.Sql;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.step.Push;
@@ -57,48 +58,57 @@ public class DeliveryStatusRepository extends PipelineRepository {
           order by 1 limit ?) as groups
         from unnest(?) as a (id) cross join lateral %s p""".formatted(Newest.of("lockstep.partition", "id", "a.id"));
 
-    private static final String STANDINGS = """
+    private static final String STANDINGS = Sql.of("""
         select q.tenant, q.id as queue_id, q.name as queue, a.partition_id, p.name as partition, a.consumer_group, g.message_filter,
-          g.conflation, m.message_offset as failed_offset, m.transaction_id, m.created_at, coalesce(m.priority, %d) as priority,
-          %s as is_expired, m.only_group <> a.consumer_group as is_for_another,
+          g.conflation, m.message_offset as failed_offset, m.transaction_id, m.created_at, \
+        coalesce(m.priority, ${defaultPriority}) as priority,
+          ${hasExpired} as is_expired, m.only_group <> a.consumer_group as is_for_another,
           c.scanned is null and (q.ordered or p.name <> 'Default' or g.conflation is true or c.lease_id is not null or x.is_retry)
             as is_in_order,
           x.is_past, x.is_next, x.is_retry, x.leased_until, o.partition_id is not null as is_open,
-          %s as is_earlier,
-          d.failed_at is not null or %s and exists (select from lockstep.dead_mark k
+          ${startsAfter} as is_earlier,
+          d.failed_at is not null or ${isNotCancelled} and exists (select from lockstep.dead_mark k
             where k.partition_id = p.id and k.message_offset = m.message_offset and k.consumer_group = a.consumer_group offset 0)
             as is_given_up, d.error as dead_error, d.retry_count, d.failed_at as dead_at,
           coalesce(o.attempts, case when x.is_next and c.attempt_offset = m.message_offset then c.attempt_count
             when x.leased_until is not null then 1 end, 0) as deliveries,
-          (select h.until from (select greatest(o.due_at, case when x.is_next then c.not_before end, %s) as until) h
+          (select h.until from (select greatest(o.due_at, case when x.is_next then c.not_before end, ${heldUntil}) as until) h
             where h.until > clock_timestamp()) as next_attempt_at,
           coalesce(o.error, f.error) as error, coalesce(o.failures, f.attempt) as failed_attempt,
           coalesce(o.failed_at, f.failed_at) as failed_at, null as detail
         from unnest(?, ?, ?) with ordinality as a (partition_id, consumer_group, message_offset, place)
-        cross join lateral %s p
+        cross join lateral ${partition} p
         cross join lateral (select * from lockstep.queue where id = p.queue_id offset 0) q
         cross join lateral (select * from lockstep.message
           where partition_id = p.id and message_offset = a.message_offset and message_offset >= p.log_start offset 0) m
         left join lateral (select * from lockstep.consumer_group where queue_id = q.id and name = a.consumer_group offset 0) g on true
-        left join lateral %s c on true
+        left join lateral ${cursor} c on true
         left join lateral (select *, xmax from lockstep.open_message
           where partition_id = p.id and consumer_group = a.consumer_group and message_offset = m.message_offset offset 0) o on true
         left join lateral (select * from lockstep.failed_attempt where partition_id = p.id and consumer_group = a.consumer_group
           and message_offset = m.message_offset and message_offset > c.committed offset 0) f on true
         left join lateral (select error, retry_count, failed_at from lockstep.dead_letter where partition_id = p.id
           and message_offset = m.message_offset and message_offset >= 0 and consumer_group = a.consumer_group offset 0) d on true
-        cross join lateral (select %s as next_read offset 0) n
+        cross join lateral (select ${nextRead} as next_read offset 0) n
         cross join lateral (
-          select coalesce(%s, m.message_offset < n.next_read) as is_past, %s as leased_until,
+          select coalesce(${hasSettled}, m.message_offset < n.next_read) as is_past, ${leasedUntil} as leased_until,
             c.scanned is null and m.message_offset = n.next_read as is_next,
-            coalesce(%s, false) or m.message_offset = n.next_read and %s as is_retry offset 0) x
-        order by a.place""".formatted(Push.DEFAULT_PRIORITY,
-            ExpiryRepository.hasExpired("clock_timestamp()", ExpiryRepository.headerOn("m.partition_id", "a.consumer_group")),
-            SubscriptionStart.isAfter("g", "c", "m"), CancellationRepository.isNotCancelled("m"), PartitionBrowseRepository.HELD_UNTIL,
-            Newest.of("lockstep.partition", "id", "a.partition_id"),
-            Newest.narrow("lockstep.cursor", "partition_id, consumer_group", "p.id, a.consumer_group", "*", "xmax"), Backlog.NEXT_READ,
-            SharedCursors.hasSettled("c", "m"), SharedCursors.leasedUntil("c", "m", "clock_timestamp()"), Retries.OF_OPEN_MESSAGE,
-            Retries.OF_NEXT_MESSAGE);
+            coalesce(${isOpenRetry}, false) or m.message_offset = n.next_read and ${isNextRetry} as is_retry offset 0) x
+        order by a.place""")
+        .with("defaultPriority", Push.DEFAULT_PRIORITY)
+        .with("hasExpired",
+            ExpiryRepository.hasExpired("clock_timestamp()", ExpiryRepository.headerOn("m.partition_id", "a.consumer_group")))
+        .with("startsAfter", SubscriptionStart.isAfter("g", "c", "m"))
+        .with("isNotCancelled", CancellationRepository.isNotCancelled("m"))
+        .with("heldUntil", PartitionBrowseRepository.HELD_UNTIL)
+        .with("partition", Newest.of("lockstep.partition", "id", "a.partition_id"))
+        .with("cursor", Newest.narrow("lockstep.cursor", "partition_id, consumer_group", "p.id, a.consumer_group", "*", "xmax"))
+        .with("nextRead", Backlog.NEXT_READ)
+        .with("hasSettled", SharedCursors.hasSettled("c", "m"))
+        .with("leasedUntil", SharedCursors.leasedUntil("c", "m", "clock_timestamp()"))
+        .with("isOpenRetry", Retries.OF_OPEN_MESSAGE)
+        .with("isNextRetry", Retries.OF_NEXT_MESSAGE)
+        .text();
 
     private static final String MARKED = """
         select consumer_group, message_offset from lockstep.dead_mark

@@ -3,6 +3,7 @@ package dev.lockstep.bundle;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Sql;
 import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
@@ -63,12 +64,16 @@ public class MemberCopyRepository extends PipelineRepository {
      * @param condition what else must hold for the row {@code later}
      */
     static String hasLaterCopy(String message, String group, String condition) {
-        return """
-            exists (select from %s own
+        return Sql.of("""
+            exists (select from ${ownRow} own
                     cross join lateral (select * from lockstep.member_copy
                                         where job_id = own.job_id and generation >= own.generation offset 0) later
                     where (later.generation, later.partition_id) > (own.generation, own.partition_id)
-                        and coalesce(later.only_group = %s, true) and %s offset 0)""".formatted(rowOf(message), group, condition);
+                        and coalesce(later.only_group = ${group}, true) and ${condition} offset 0)""")
+            .with("ownRow", rowOf(message))
+            .with("group", group)
+            .with("condition", condition)
+            .text();
     }
 
     /**

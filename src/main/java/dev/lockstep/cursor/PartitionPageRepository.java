@@ -3,6 +3,7 @@ package dev.lockstep.cursor;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.Sql;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.UUID;
@@ -25,12 +26,17 @@ public final class PartitionPageRepository {
     }
 
     private static String pages(String queues, String partitions) {
-        return """
+        return Sql.of("""
             select array_agg(id order by id) as ids, array_agg(next_offset order by id) as ends
-            from (select p.id, p.next_offset, (row_number() over (order by p.id) - 1) / %d as page
-                  from (select q.id from lockstep.queue q where q.tenant = ? and %s offset 0) q
-                  cross join lateral (select v.id, v.next_offset from lockstep.partition v where v.queue_id = q.id and %s offset 0) p) a
-            group by page order by page""".formatted(PAGE, queues, partitions);
+            from (select p.id, p.next_offset, (row_number() over (order by p.id) - 1) / ${pageSize} as page
+                  from (select q.id from lockstep.queue q where q.tenant = ? and ${queues} offset 0) q
+                  cross join lateral (select v.id, v.next_offset from lockstep.partition v where v.queue_id = q.id \
+            and ${partitions} offset 0) p) a
+            group by page order by page""")
+            .with("pageSize", PAGE)
+            .with("queues", queues)
+            .with("partitions", partitions)
+            .text();
     }
 
     /** Adds the statement that lists the partitions of a queue, or of all queues of the tenant if that is null. */

@@ -11,6 +11,7 @@ import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.Sql;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.step.Push;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -43,22 +44,25 @@ public class SeekRepository extends PipelineRepository implements GroupCursors {
     private static final String LOCK_TO_DELETE = locking("for update");
 
     /** Where the cursors go. A partition without an end has its current one. Only one with messages on both sides needs a search. */
-    private static final String TARGETS = """
-        select a.partition_id, t.committed, t.committed + 1 < p.next_offset as has_more, c.committed = t.committed and %s as stays,
+    private static final String TARGETS = Sql.of("""
+        select a.partition_id, t.committed, t.committed + 1 < p.next_offset as has_more, c.committed = t.committed and ${isAtRest} as stays,
             (select lockstep.first_offset_since(a.partition_id, p.log_start, p.next_offset, g.start_at) from lockstep.consumer_group g
              where c.place is null and g.queue_id = p.queue_id and g.name = a.consumer_group
                and g.first_start_at is not null) as changed_start
         from (select ?::text as consumer_group, ?::timestamptz as since, unnest(?::bigint[]) as partition_id,
                   unnest(?::bigint[]) as log_end) a
-        cross join lateral %s p
-        left join lateral %s c on true
+        cross join lateral ${partition} p
+        left join lateral ${cursor} c on true
         cross join lateral (
             select case when a.since is null or p.last_created_at < a.since then greatest(p.log_start, coalesce(a.log_end, p.next_offset))
                         when (select m.created_at from lockstep.message m
                               where m.partition_id = a.partition_id and m.message_offset = p.log_start) >= a.since then p.log_start
                         else lockstep.first_offset_since(a.partition_id, p.log_start, coalesce(a.log_end, p.next_offset), a.since)
-                   end - 1 as committed offset 0) t"""
-        .formatted(Cursors.IS_AT_REST, Newest.of("lockstep.partition", "id", "a.partition_id"), Cursors.NEWEST);
+                   end - 1 as committed offset 0) t""")
+        .with("isAtRest", Cursors.IS_AT_REST)
+        .with("partition", Newest.of("lockstep.partition", "id", "a.partition_id"))
+        .with("cursor", Cursors.NEWEST)
+        .text();
 
     private static final String QUEUES = """
         select p.queue_id, (select q.name from lockstep.queue q where q.id = p.queue_id) as queue, array_agg(a.partition_id) as ids

@@ -8,6 +8,7 @@ import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Sql;
 import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -29,18 +30,23 @@ import org.jspecify.annotations.NullMarked;
 public class WaitingJobRepository extends PipelineRepository {
     private static final int PAGE = 2000;
 
-    private static final String FIRST = """
-        select m.message_offset, m.priority, %s as marks, greatest(c.committed, p.log_start - 1) as passed, g.message_filter,
+    private static final String FIRST = Sql.of("""
+        select m.message_offset, m.priority, ${marks} as marks, greatest(c.committed, p.log_start - 1) as passed, g.message_filter,
             q.tenant, q.id as queue_id, q.name as queue, p.name as partition, least(q.delayed_processing, 3155760000) as delay
         from (select ?::bigint as partition_id, ?::text as consumer_group, unnest(?::bigint[]) as message_offset) a
-        cross join lateral %s c
-        cross join lateral %s p
+        cross join lateral ${cursor} c
+        cross join lateral ${partition} p
         cross join lateral (select * from lockstep.queue where id = p.queue_id offset 0) q
         left join lateral (select * from lockstep.consumer_group where queue_id = q.id and name = a.consumer_group offset 0) g on true
         cross join lateral (select * from lockstep.message where partition_id = p.id and message_offset = a.message_offset offset 0) m
-        where c.scanned is not null and (? or c.marks is not null) and m.priority is not null and m.message_offset >= p.log_start and %s
-        order by m.message_offset limit 1""".formatted(SharedCursors.marks("c"), Cursors.NEWEST,
-            Newest.of("lockstep.partition", "id", "a.partition_id"), SharedCursors.isAfterMark("c", "m"));
+        where c.scanned is not null and (? or c.marks is not null) and m.priority is not null and m.message_offset >= p.log_start \
+        and ${isAfterMark}
+        order by m.message_offset limit 1""")
+        .with("marks", SharedCursors.marks("c"))
+        .with("cursor", Cursors.NEWEST)
+        .with("partition", Newest.of("lockstep.partition", "id", "a.partition_id"))
+        .with("isAfterMark", SharedCursors.isAfterMark("c", "m"))
+        .text();
 
     private static final String OF_PRIORITY = """
         select m.message_offset, least(m.created_at, statement_timestamp()) as created_at from lockstep.message m

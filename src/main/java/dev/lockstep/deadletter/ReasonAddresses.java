@@ -1,5 +1,6 @@
 package dev.lockstep.deadletter;
 
+import dev.lockstep.platform.database.Sql;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -20,17 +21,27 @@ final class ReasonAddresses {
           '\\y\\d{4}-\\d{2}-\\d{2}([T ][\\d:.]+(Z|[+-]\\d{2}:?\\d{2})?)?', '<date>', 'g'), '\\y\\d+\\y', '<n>', 'g'), '\\s+', ' ', 'g'))""";
 
     /** The reason of the dead letter {@code d}. */
-    static final String SQL = """
+    static final String SQL = Sql.of("""
         case when strpos(left(d.error, 1000), '@') > 0
-          then left(regexp_replace(case when length(d.reason) < %1$d then d.reason else %2$s end, '%3$s', '%4$s', 'g'), %1$d)
-          else d.reason end""".formatted(LENGTH, UNCUT.formatted("left(d.error, 1000)"), ADDRESS, MARK);
+          then left(regexp_replace(case when length(d.reason) < ${length} then d.reason else ${uncut} end, '${address}', '${mark}', \
+        'g'), ${length})
+          else d.reason end""")
+        .with("length", LENGTH)
+        .with("uncut", UNCUT.formatted("left(d.error, 1000)"))
+        .with("address", ADDRESS)
+        .with("mark", MARK)
+        .text();
 
     private ReasonAddresses() {
     }
 
     /** Returns SQL that normalizes a text like a reason, but does not truncate it. */
     static String uncut(String text) {
-        return "regexp_replace(%s, '%s', '%s', 'g')".formatted(UNCUT.formatted(text), ADDRESS, MARK);
+        return Sql.of("regexp_replace(${uncut}, '${address}', '${mark}', 'g')")
+            .with("uncut", UNCUT.formatted(text))
+            .with("address", ADDRESS)
+            .with("mark", MARK)
+            .text();
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.lockstep.group;
 
+import dev.lockstep.platform.database.Sql;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -13,12 +14,20 @@ public final class AtWork {
 
     /** For the lease of a cursor. Null without one. */
     public static String cursor(String row, String now) {
-        return "(%1$s.lease_until > %2$s or %1$s.lease_until is not null and %3$s)".formatted(row, now, isHeld(row));
+        return Sql.of("(${row}.lease_until > ${now} or ${row}.lease_until is not null and ${isHeld})")
+            .with("row", row)
+            .with("now", now)
+            .with("isHeld", isHeld(row))
+            .text();
     }
 
     /** For an open message. */
     public static String openMessage(String row, String now) {
-        return "(%1$s.lease_id is not null and (%1$s.due_at > %2$s or %3$s))".formatted(row, now, isHeld(row));
+        return Sql.of("(${row}.lease_id is not null and (${row}.due_at > ${now} or ${isHeld}))")
+            .with("row", row)
+            .with("now", now)
+            .with("isHeld", isHeld(row))
+            .text();
     }
 
     private static String isHeld(String row) {

@@ -2,6 +2,7 @@ package dev.lockstep.group;
 
 import dev.lockstep.message.StoredMessages;
 import dev.lockstep.platform.database.Newest;
+import dev.lockstep.platform.database.Sql;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -58,26 +59,26 @@ public final class Cohorts {
      */
     private static final String ALIKE = """
         , alike as materialized (
-            select p.id, p.queue_id, s.has_window, c.groups, c.behind, c.is_busy is true or %5$s as is_busy,
+            select p.id, p.queue_id, s.has_window, c.groups, c.behind, c.is_busy is true or ${isPausedOrIncoming} as is_busy,
                 p.next_offset > p.log_start as has_messages, p.only_group_end > p.log_start as has_exceptions,
                 p.expiring_end > p.log_start as may_expire, p.created_at, s.last_created_at,
                 s.partitions, s.stored, s.pushed, s.ids, s.ranks
             from (select min(id) as id, bool_or(has_window) as has_window, min(last_created_at) as last_created_at, count(*) as partitions,
-                      sum(stored)::bigint as stored, sum(next_offset)::bigint as pushed, array_agg(id) as ids, %1$s as ranks
-                  from (select p.id, k.has_window, p.created_at, p.last_created_at, p.next_offset, %2$s as stored, array[p.queue_id,
-                            (select bit_xor(hashtextextended(c.consumer_group, %6$s)) from lockstep.cursor c
-                             where c.partition_id = p.id and %3$s),
+                      sum(stored)::bigint as stored, sum(next_offset)::bigint as pushed, array_agg(id) as ids, ${ranks} as ranks
+                  from (select p.id, k.has_window, p.created_at, p.last_created_at, p.next_offset, ${stored} as stored, array[p.queue_id,
+                            (select bit_xor(hashtextextended(c.consumer_group, ${progress})) from lockstep.cursor c
+                             where c.partition_id = p.id and ${cursors}),
                             width_bucket(p.created_at, k.starts), width_bucket(p.last_created_at, k.starts),
                             (p.next_offset > p.log_start)::int + 2 * (p.only_group_end > p.log_start)::int
-                                + 4 * (p.expiring_end > p.log_start)::int + 8 * %5$s::int] as traits
+                                + 4 * (p.expiring_end > p.log_start)::int + 8 * ${isPausedOrIncoming}::int] as traits
                         from chosen_queue k join lockstep.partition p on p.queue_id = k.queue_id
-                        where %4$s offset 0) p
+                        where ${partitions} offset 0) p
                   group by traits, case when traits is null then '0'::xid end) s
             cross join lateral (select * from lockstep.partition where id = s.id order by era desc limit 1) p
             cross join lateral (
-                select array_agg(c.consumer_group) as groups, array_agg(c.consumer_group) filter (where %6$s > 0) as behind,
-                    bool_or(%6$s = 2) as is_busy
-                from lockstep.cursor c where c.partition_id = p.id and %3$s) c
+                select array_agg(c.consumer_group) as groups, array_agg(c.consumer_group) filter (where ${progress} > 0) as behind,
+                    bool_or(${progress} = 2) as is_busy
+                from lockstep.cursor c where c.partition_id = p.id and ${cursors}) c
         ), used_queue as materialized (
             select queue_id from alike union select queue_id from incoming
         )""";
@@ -115,17 +116,17 @@ public final class Cohorts {
         , member (id, cohort, partitions, stored, pushed) as materialized (
             select unnest(h.ids), null::bigint, null::bigint, null::bigint, null::bigint from cohort h where h.is_split
             union all
-            %s
+            ${members}
         ), part as materialized (
             select coalesce(p.id, i.id) as id, coalesce(p.queue_id, i.queue_id) as queue_id, coalesce(p.name, i.name) as name,
                 coalesce(p.log_start, 0) as log_start, coalesce(p.next_offset, 0) as next_offset, p.last_created_at,
                 coalesce(p.created_at, statement_timestamp()) as created_at, coalesce(p.swept_end, 0) as swept_end,
                 coalesce(p.expiring_end, 0) as expiring_end, p.only_group_end, m.cohort, coalesce(m.partitions, 1) as partitions,
-                coalesce(m.stored, %s, 0) + coalesce(i.messages, 0) as stored, coalesce(m.pushed, p.next_offset, 0) as pushed,
+                coalesce(m.stored, ${stored}, 0) + coalesce(i.messages, 0) as stored, coalesce(m.pushed, p.next_offset, 0) as pushed,
                 coalesce(i.messages, 0) as incoming, i.since as incoming_since
             from member m
             full join incoming i on i.id = m.id
-            left join lateral %s p on true
+            left join lateral ${partition} p on true
         )""";
 
     private static final String STANDS_FOR_ALL = "select %s, h.id, h.partitions, h.stored, h.pushed from cohort h where not h.is_split";
@@ -216,7 +217,11 @@ public final class Cohorts {
 
     private String backlog(String ranks, String members) {
         return cohorts(ranks)
-            + PART.formatted(members, StoredMessages.count("p"), Newest.of("lockstep.partition", "id", "coalesce(m.id, i.id)"))
+            + Sql.of(PART)
+                .with("members", members)
+                .with("stored", StoredMessages.count("p"))
+                .with("partition", Newest.of("lockstep.partition", "id", "coalesce(m.id, i.id)"))
+                .text()
             + Backlog.BACKLOG;
     }
 
@@ -225,7 +230,14 @@ public final class Cohorts {
         // PostgreSQL must see the id of a single queue, or it takes a small one for as large as the others
         String ofQueue = queues.equals(Backlog.OF_QUEUE) ? " and p.queue_id in (select queue_id from asked_queue)" : "";
         return QUEUES.formatted(queues, hasIncoming) + (isOfOneGroup ? CHOSEN_GROUP : "")
-            + ALIKE.formatted(ranks, StoredMessages.count("p"), cursors, partitions + ofQueue, IS_PAUSED_OR_INCOMING, PROGRESS)
+            + Sql.of(ALIKE)
+                .with("ranks", ranks)
+                .with("stored", StoredMessages.count("p"))
+                .with("cursors", cursors)
+                .with("partitions", partitions + ofQueue)
+                .with("isPausedOrIncoming", IS_PAUSED_OR_INCOMING)
+                .with("progress", PROGRESS)
+                .text()
             + (isOfOneGroup ? ONE_GROUP : ALL_GROUPS) + COHORT.formatted(split);
     }
 }

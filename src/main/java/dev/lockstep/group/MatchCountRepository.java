@@ -6,6 +6,7 @@ import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.Sql;
 import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -36,7 +37,7 @@ public class MatchCountRepository extends PipelineRepository {
         where queue_id = g.queue_id and consumer_group = g.name and partition_id = p.id""";
 
     /** Partitions with messages that have no verdict, or with verdicts that the group has passed. After a seek back it begins anew. */
-    private static final String OUTDATED = """
+    private static final String OUTDATED = Sql.of("""
         select q.tenant, g.queue_id, q.name as queue, p.id, p.name as partition, g.name as consumer_group, g.message_filter,
           p.next_offset,
           case when v.first > n.next_read then n.next_read else greatest(v.last_end, n.next_read) end as first,
@@ -44,15 +45,18 @@ public class MatchCountRepository extends PipelineRepository {
         from lockstep.consumer_group g
         join lockstep.queue q on q.id = g.queue_id
         join lockstep.partition p on p.queue_id = q.id
-        left join lateral %s c on true
-        cross join lateral (select %s as next_read offset 0) n
+        left join lateral ${cursor} c on true
+        cross join lateral (select ${nextRead} as next_read offset 0) n
         cross join lateral (
           select min(first_offset) as first, min(end_offset) as first_end, max(end_offset) as last_end
-          from ((%3$s order by end_offset limit 1) union all (%3$s order by end_offset desc limit 1)) ends) v
+          from ((${verdicts} order by end_offset limit 1) union all (${verdicts} order by end_offset desc limit 1)) ends) v
         where g.message_filter is not null
           and (greatest(v.last_end, n.next_read) < p.next_offset or v.first > n.next_read or v.first_end <= n.next_read)
-        """.formatted(Newest.narrow("lockstep.cursor", "partition_id, consumer_group", "p.id, g.name", "committed"), Backlog.NEXT_READ,
-            VERDICTS);
+        """)
+        .with("cursor", Newest.narrow("lockstep.cursor", "partition_id, consumer_group", "p.id, g.name", "committed"))
+        .with("nextRead", Backlog.NEXT_READ)
+        .with("verdicts", VERDICTS)
+        .text();
     /** By chance, so that busy partitions do not keep others from their turn. */
     private static final String SOME = OUTDATED + "%s order by random() limit " + MAX_PARTITIONS;
     private static final String FILTERED = """

@@ -1,5 +1,6 @@
 package dev.lockstep.group;
 
+import dev.lockstep.platform.database.Sql;
 import org.jspecify.annotations.NullMarked;
 
 /** SQL about the instant from which a group reads a queue. */
@@ -13,11 +14,16 @@ public final class SubscriptionStart {
      * that does not know where it began goes by the group's first start. The rows of the group and of the cursor may be missing.
      */
     public static String isAfter(String group, String cursor, String message) {
-        return """
-            coalesce(case when %3$s.message_offset >= %2$s.seek_offset then false
-                          when %2$s.start_offset is not null then %3$s.message_offset < %2$s.start_offset
-                          when %2$s.committed is not null and %1$s.first_start_at is not null then %3$s.created_at < %1$s.first_start_at
-                          else %1$s.mode <> 'all' and %3$s.created_at < least(%1$s.start_at, %1$s.registered_at) end, false)"""
-            .formatted(group, cursor, message);
+        return Sql.of("""
+            coalesce(case when ${message}.message_offset >= ${cursor}.seek_offset then false
+                          when ${cursor}.start_offset is not null then ${message}.message_offset < ${cursor}.start_offset
+                          when ${cursor}.committed is not null and ${group}.first_start_at is not null \
+            then ${message}.created_at < ${group}.first_start_at
+                          else ${group}.mode <> 'all' and ${message}.created_at < least(${group}.start_at, ${group}.registered_at) end, \
+            false)""")
+            .with("group", group)
+            .with("cursor", cursor)
+            .with("message", message)
+            .text();
     }
 }

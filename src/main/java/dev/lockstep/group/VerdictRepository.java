@@ -5,6 +5,7 @@ import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.Sql;
 import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
@@ -59,9 +60,13 @@ public class VerdictRepository extends PipelineRepository {
      * It collects the matches once for each stretch of 2,048 offsets, and {@code width_bucket} searches them by bisection.
      */
     static String on(String messages, String queueId, String group, String partitionId) {
-        String rows = """
+        String rows = Sql.of("""
             lockstep.filter_verdict v
-            where v.queue_id = %s and v.consumer_group = %s and v.partition_id = %s""".formatted(queueId, group, partitionId);
+            where v.queue_id = ${queueId} and v.consumer_group = ${group} and v.partition_id = ${partitionId}""")
+            .with("queueId", queueId)
+            .with("group", group)
+            .with("partitionId", partitionId)
+            .text();
         return """
             select x as message_offset,
                 case when x >= k.first and x < k.until then k.matches[width_bucket(x, k.matches)] is not distinct from x end as is_match

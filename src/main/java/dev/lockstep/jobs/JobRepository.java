@@ -8,6 +8,7 @@ import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.DeferredIndexes;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Sql;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.database.TransactionIds;
 import dev.lockstep.platform.json.WireTime;
@@ -42,13 +43,13 @@ public class JobRepository extends PipelineRepository {
     private static final String NAMED = """
         select 'stored' as kind, m.partition_id, m.message_offset, m.message_id, null::timestamptz as due_at,
             coalesce(m.pushed_at, m.created_at) as pushed_at, m.replay_of is not null or m.only_group is not null as is_replay
-        from ((select * from lockstep.message s where %1$s offset 0)
+        from ((select * from lockstep.message s where ${hasId} offset 0)
               union all
-              (select * from lockstep.message s where %2$s offset 0)) m
-        where m.message_offset >= p.log_start and %3$s
+              (select * from lockstep.message s where ${isReplay} offset 0)) m
+        where m.message_offset >= p.log_start and ${isNotCancelled}
         union all
         select 'delayed', d.partition_id, null, d.message_id, d.due_at, coalesce(d.pushed_at, d.due_at), false
-        from (select * from lockstep.delayed_message s where %1$s offset 0) d
+        from (select * from lockstep.delayed_message s where ${hasId} offset 0) d
         union all
         select distinct 'dead', d.partition_id, d.message_offset, d.message_id, null::timestamptz, d.message_created_at,
             d.replay_of is not null
@@ -56,7 +57,7 @@ public class JobRepository extends PipelineRepository {
                where s.partition_id + 0 = p.id and hashtextextended(s.transaction_id, 0) = hashtextextended(p.sought, 0)
                  and s.transaction_id = p.sought offset 0)
               union all
-              (select * from lockstep.dead_letter s where %2$s offset 0)) d
+              (select * from lockstep.dead_letter s where ${isReplay} offset 0)) d
         where d.message_offset < p.log_start or not exists (
             select from lockstep.message m where m.partition_id = p.id and m.message_offset = d.message_offset offset 0)""";
 
@@ -70,13 +71,14 @@ public class JobRepository extends PipelineRepository {
             from (select q.id as queue_id, v.id, v.log_start, a.partition, a.sought, q.ordered or a.partition <> 'Default' as is_in_order
                   from (select ?::uuid as tenant, ?::text as queue, ?::text as partition, ?::text as sought) a
                   cross join lateral (select id, ordered from lockstep.queue where tenant = a.tenant and name = a.queue offset 0) q
-                  cross join lateral %s v) p
-            cross join lateral (%s) n
-            left join lateral %s c on true),
+                  cross join lateral ${partition} v) p
+            cross join lateral (${named}) n
+            left join lateral ${copy} c on true),
         pushed as materialized (
             select * from named where not is_copy order by pushed_at desc, message_offset desc, message_id desc limit 1)
         select j.*, j.due_at <= statement_timestamp() as is_due, case when j.is_copy then j.job_id else j.message_id end as origin,
-            d.consumer_group, d.transaction_id, d.message_created_at, coalesce(d.priority, %d) as priority, d.error, d.retry_count,
+            d.consumer_group, d.transaction_id, d.message_created_at, coalesce(d.priority, ${defaultPriority}) as priority, d.error, \
+        d.retry_count,
             d.failed_at
         from (select * from pushed
               union all
@@ -90,13 +92,13 @@ public class JobRepository extends PipelineRepository {
     private static final String FIND_ALL = """
         select p.queue_id, p.partition, p.is_in_order, p.sought, n.*, x.is_copy, n.due_at <= statement_timestamp() as is_due,
             case when x.is_copy then c.job_id else n.message_id end as origin, d.consumer_group, d.transaction_id, d.message_created_at,
-            coalesce(d.priority, %4$d) as priority, d.error, d.retry_count, d.failed_at
+            coalesce(d.priority, ${defaultPriority}) as priority, d.error, d.retry_count, d.failed_at
         from (select v.queue_id, v.id, v.log_start, v.name as partition, a.sought, q.ordered or v.name <> 'Default' as is_in_order
               from unnest(?, ?) as a (id, sought)
-              cross join lateral %1$s v
+              cross join lateral ${partition} v
               cross join lateral (select ordered from lockstep.queue where id = v.queue_id offset 0) q offset 0) p
-        cross join lateral (%2$s) n
-        left join lateral %3$s c on true
+        cross join lateral (${named}) n
+        left join lateral ${copy} c on true
         cross join lateral (select n.is_replay or coalesce(c.generation, 0) > 0 as is_copy) x
         left join lateral (select * from lockstep.dead_letter
                            where partition_id = n.partition_id and message_offset = n.message_offset and message_offset >= 0
@@ -139,8 +141,17 @@ public class JobRepository extends PipelineRepository {
     private DeferredIndexes indexes;
 
     private static String compose(String find, String partition, String isReplay) {
-        String named = NAMED.formatted(TransactionIds.same("s", "p.id", "p.sought"), isReplay, CancellationRepository.isNotCancelled("m"));
-        return find.formatted(partition, named, MemberCopyRepository.rowOf("n"), Push.DEFAULT_PRIORITY);
+        String named = Sql.of(NAMED)
+            .with("hasId", TransactionIds.same("s", "p.id", "p.sought"))
+            .with("isReplay", isReplay)
+            .with("isNotCancelled", CancellationRepository.isNotCancelled("m"))
+            .text();
+        return Sql.of(find)
+            .with("partition", partition)
+            .with("named", named)
+            .with("copy", MemberCopyRepository.rowOf("n"))
+            .with("defaultPriority", Push.DEFAULT_PRIORITY)
+            .text();
     }
 
     private boolean isIndexed() {

@@ -10,6 +10,7 @@ import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.Sql;
 import dev.lockstep.platform.security.PayloadCipher;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -89,7 +90,7 @@ public class WalkRepository extends PipelineRepository {
         ), reader as materialized (
             select c.* from a p cross join lateral %s c
         )
-        """.formatted(PLACE, READERS) + MEASURED.formatted("""
+        """.formatted(PLACE, READERS) + MEASURED.formatted(Sql.of("""
         select a.id as partition_id, k.message_offset, null::timestamptz as due_at, m.message_id,
             coalesce(m.replay_of, m.transaction_id) as transaction_id, m.headers, m.encrypted,
             case when a.reads_payload then m.payload end as payload, m.replay_of is not null or m.only_group is not null as is_copy
@@ -109,16 +110,19 @@ public class WalkRepository extends PipelineRepository {
                 where partition_id = c.partition_id and consumer_group = c.consumer_group and message_offset >= a.first
                   and message_offset < a.until order by message_offset limit a.most) o
             union
-            select m.message_offset from reader c cross join lateral %s where m.message_offset < a.until
+            select m.message_offset from reader c cross join lateral ${overtaken} where m.message_offset < a.until
             order by 1 limit a.most) k
         left join lateral (
             select * from lockstep.message m
-            where m.partition_id = a.id and m.message_offset = k.message_offset and %s
+            where m.partition_id = a.id and m.message_offset = k.message_offset and ${isNotCancelled}
               and (m.message_offset < r.began or not exists (select from reader) or exists (
                   select from reader c
-                  where coalesce(m.only_group = c.name, true) and not coalesce(%s, m.message_offset < c.after_mark)))
-            offset 0) m on true""".formatted(SharedCursors.overtaken("c", "a.first - 1", "order by m.message_offset + 0 limit a.most"),
-                CancellationRepository.isNotCancelled("m"), SharedCursors.hasSettled("c", "m")), "message_offset");
+                  where coalesce(m.only_group = c.name, true) and not coalesce(${hasSettled}, m.message_offset < c.after_mark)))
+            offset 0) m on true""")
+        .with("overtaken", SharedCursors.overtaken("c", "a.first - 1", "order by m.message_offset + 0 limit a.most"))
+        .with("isNotCancelled", CancellationRepository.isNotCancelled("m"))
+        .with("hasSettled", SharedCursors.hasSettled("c", "m"))
+        .text(), "message_offset");
 
     /** A queue, and the filter for its messages. */
     record Search(UUID tenant, String queue, long queueId, MessageFilter filter) {

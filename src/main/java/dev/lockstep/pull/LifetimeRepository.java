@@ -4,6 +4,7 @@ import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.UUID;
@@ -29,13 +30,19 @@ public class LifetimeRepository extends PipelineRepository {
     private static final String ADOPT = """
         insert into lockstep.lifetime (queue_id, name, consumer_group, seconds, ends_at)
         select a.queue_id, a.name, nullif(a.name, ''), 60, clock_timestamp() + interval '60 seconds'
-        from (%s and not exists (select from lockstep.lifetime l where l.queue_id = %s and l.name = %s offset 0)
+        from (${candidates} and not exists (select from lockstep.lifetime l where l.queue_id = ${queueId} and l.name = ${name} offset 0)
               for key share skip locked) a (queue_id, name)
         on conflict do nothing""";
-    private static final String ADOPT_QUEUES =
-        ADOPT.formatted("select q.id, ''::text from lockstep.queue q where q.name ~ '" + RESERVED_QUEUE + "'", "q.id", "''");
-    private static final String ADOPT_GROUPS = ADOPT.formatted(
-        "select g.queue_id, g.name from lockstep.consumer_group g where g.name ~ '" + RESERVED_GROUP + "'", "g.queue_id", "g.name");
+    private static final String ADOPT_QUEUES = Sql.of(ADOPT)
+        .with("candidates", "select q.id, ''::text from lockstep.queue q where q.name ~ '" + RESERVED_QUEUE + "'")
+        .with("queueId", "q.id")
+        .with("name", "''")
+        .text();
+    private static final String ADOPT_GROUPS = Sql.of(ADOPT)
+        .with("candidates", "select g.queue_id, g.name from lockstep.consumer_group g where g.name ~ '" + RESERVED_GROUP + "'")
+        .with("queueId", "g.queue_id")
+        .with("name", "g.name")
+        .text();
     private static final String ENDED = """
         select q.tenant, q.name as queue, l.name from lockstep.lifetime l join lockstep.queue q on q.id = l.queue_id
         where l.ends_at <= statement_timestamp() and l.seconds <= ? order by l.ends_at limit 1000""";

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Map;
@@ -54,9 +55,11 @@ public class QueueVersionRepository {
     private static String namesIfSet(Map<String, @Nullable Object> defaults) {
         // maxQueueSize is a second name of maxSize
         return defaults.entrySet().stream().filter(option -> !option.getKey().equals("maxQueueSize"))
-            .map(option -> "case when q.%s is distinct from %s then '%s' end".formatted(
-                QueueDefaults.column(option.getKey()),
-                option.getValue() == null ? "null" : "'" + option.getValue() + "'", option.getKey()))
+            .map(option -> Sql.of("case when q.${column} is distinct from ${value} then '${option}' end")
+                .with("column", QueueDefaults.column(option.getKey()))
+                .with("value", option.getValue() == null ? "null" : "'" + option.getValue() + "'")
+                .with("option", option.getKey())
+                .text())
             .collect(Collectors.joining(", "));
     }
 

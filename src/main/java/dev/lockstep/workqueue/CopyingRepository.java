@@ -5,6 +5,7 @@ import dev.lockstep.cursor.Cursors;
 import dev.lockstep.cursor.MarkSupport;
 import dev.lockstep.group.SharedCursors;
 import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,18 +23,27 @@ public class CopyingRepository extends PipelineRepository {
     private static final int MAX_SCANNED = 200_000;
     private static final int MAX_COPIED = 5000;
 
-    static final String READ = SharedCursorReadRepository.readWith("""
-        (%s m.partition_id = s.partition_id and s.marks is null and m.priority is not null and m.message_offset > %2$s
-             and m.message_offset <= least(s.last, least(s.last, %2$s) + %3$d) order by m.message_offset limit %4$d)"""
-        .formatted(SharedCursorReadRepository.FROM_LOG, "greatest(s.scanned, s.committed)", MAX_SCANNED, MAX_COPIED));
+    static final String READ = SharedCursorReadRepository.readWith(Sql.of("""
+        (${fromLog} m.partition_id = s.partition_id and s.marks is null and m.priority is not null and m.message_offset > ${scanned}
+             and m.message_offset <= least(s.last, least(s.last, ${scanned}) + ${maxScanned}) order by m.message_offset \
+        limit ${maxCopied})""")
+        .with("fromLog", SharedCursorReadRepository.FROM_LOG)
+        .with("scanned", "greatest(s.scanned, s.committed)")
+        .with("maxScanned", MAX_SCANNED)
+        .with("maxCopied", MAX_COPIED)
+        .text());
 
     /** Counts anew if retention has removed some of the copies. */
-    private static final String AHEAD = """
-        select case when c.committed < a.was or c.committed >= c.scanned then (%s) else c.ahead + a.copied - (%s) end as ahead
+    private static final String AHEAD = Sql.of("""
+        select case when c.committed < a.was or c.committed >= c.scanned then (${countAhead}) \
+        else c.ahead + a.copied - (${countPassed}) end as ahead
         from (select ?::bigint as partition_id, ?::text as consumer_group, ?::bigint as was, ?::bigint as committed, ?::bigint as scanned,
                   ?::bigint as copied) a
-        cross join lateral %s c"""
-        .formatted(count("a.committed", "a.scanned"), count("a.was", "a.committed"), Cursors.narrow("committed", "scanned", "ahead"));
+        cross join lateral ${cursor} c""")
+        .with("countAhead", count("a.committed", "a.scanned"))
+        .with("countPassed", count("a.was", "a.committed"))
+        .with("cursor", Cursors.narrow("committed", "scanned", "ahead"))
+        .text();
 
     private static String count(String after, String last) {
         return """

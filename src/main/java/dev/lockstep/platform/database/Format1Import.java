@@ -72,8 +72,11 @@ final class Format1Import {
 
     private void copy(Format1Tables old, String table) {
         String columns = String.join(", ", session.texts(COMMON_COLUMNS, old.name(table), name(table)));
-        session.execute("insert into %s (%s) overriding system value select %s from %s"
-            .formatted(name(table), columns, columns, old.name(table)));
+        session.execute(Sql.of("insert into ${table} (${columns}) overriding system value select ${columns} from ${oldTable}")
+            .with("table", name(table))
+            .with("columns", columns)
+            .with("oldTable", old.name(table))
+            .text());
         session.execute("analyze " + name(table));
     }
 

@@ -156,8 +156,11 @@ final class TableLocks {
     private boolean lock(String table, String mode, long millis) {
         session.execute("savepoint one_table");
         try {
-            session.execute("set local lock_timeout = %s; lock table %s in %s mode; release one_table"
-                .formatted(Math.max(1, millis), table, mode));
+            session.execute(Sql.of("set local lock_timeout = ${millis}; lock table ${table} in ${mode} mode; release one_table")
+                .with("millis", Math.max(1, millis))
+                .with("table", table)
+                .with("mode", mode)
+                .text());
             return true;
         } catch (DatabaseException e) {
             if (!DatabaseFailure.isLockTimeout(e)) {

@@ -16,7 +16,8 @@ final class UnlimitedCommand {
     private static final String RESTORING = """
         select string_agg(format('set %s to %s', name, case source when 'session' then quote_literal(setting) else 'default' end), ';')
         from\s""" + TimeLimits.SETTINGS + " or name = 'exit_on_error'";
-    private static final String ROUND_TRIP = "begin; set exit_on_error = %s;" + TimeLimits.LIFT_FOR_SESSION + "; commit;%s;%s";
+    private static final String ROUND_TRIP =
+        "begin; set exit_on_error = ${isPooled};" + TimeLimits.LIFT_FOR_SESSION + "; commit;${command};${restoring}";
 
     private UnlimitedCommand() {
     }
@@ -29,7 +30,11 @@ final class UnlimitedCommand {
         int networkTimeout = connection.getNetworkTimeout();
         try {
             connection.setNetworkTimeout(Runnable::run, 0);
-            statement.execute(ROUND_TRIP.formatted(isPooled, command, restoring));
+            statement.execute(Sql.of(ROUND_TRIP)
+                .with("isPooled", String.valueOf(isPooled))
+                .with("command", command)
+                .with("restoring", restoring)
+                .text());
             connection.setNetworkTimeout(Runnable::run, networkTimeout);
         } catch (SQLException failure) {
             try {
