@@ -40,8 +40,8 @@ public class SlowestReaderRepository extends PipelineRepository {
             cross join lateral (
                 select from ${overtaken} union all select from ${early}
                 union all
-                select from lockstep.message m where m.partition_id = p.id and m.message_offset > ${defaultMark} \
-        and m.message_offset < p.swept_end) m
+                select from lockstep.message m where m.partition_id = p.id and m.message_offset > ${defaultMark}
+                    and m.message_offset < p.swept_end) m
             offset 10000) and not exists (
             select from (select * from lockstep.partition where queue_id = q.id order by name limit ${fewPartitions}) p
             cross join lateral (
@@ -86,8 +86,8 @@ public class SlowestReaderRepository extends PipelineRepository {
                   select from (select m.message_offset, m.expires_at from ${overtaken}
                                union all
                                select m.message_offset, m.expires_at from lockstep.message m
-                               where m.partition_id = p.id and m.message_offset >= greatest(r.next_read, ${defaultMark} + 1, w.first) \
-        and ${isAfterMark}
+                               where m.partition_id = p.id and m.message_offset >= greatest(r.next_read, ${defaultMark} + 1, w.first)
+                                   and ${isAfterMark}
                                  and ${isNotCancelled}) m
                   where ${isLive}
                     and coalesce((select m.message_offset < v.first_offset or m.message_offset = any (v.matches)

@@ -58,10 +58,11 @@ public class DeliveryStatusRepository extends PipelineRepository {
           order by 1 limit ?) as groups
         from unnest(?) as a (id) cross join lateral %s p""".formatted(Newest.of("lockstep.partition", "id", "a.id"));
 
+    /** For each message and group, in the order asked: whether it is waiting, leased, settled or given up, and its attempts. */
     private static final String STANDINGS = Sql.of("""
         select q.tenant, q.id as queue_id, q.name as queue, a.partition_id, p.name as partition, a.consumer_group, g.message_filter,
-          g.conflation, m.message_offset as failed_offset, m.transaction_id, m.created_at, \
-        coalesce(m.priority, ${defaultPriority}) as priority,
+          g.conflation, m.message_offset as failed_offset, m.transaction_id, m.created_at,
+              coalesce(m.priority, ${defaultPriority}) as priority,
           ${hasExpired} as is_expired, m.only_group <> a.consumer_group as is_for_another,
           c.scanned is null and (q.ordered or p.name <> 'Default' or g.conflation is true or c.lease_id is not null or x.is_retry)
             as is_in_order,

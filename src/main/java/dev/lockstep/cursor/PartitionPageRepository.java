@@ -30,8 +30,8 @@ public final class PartitionPageRepository {
             select array_agg(id order by id) as ids, array_agg(next_offset order by id) as ends
             from (select p.id, p.next_offset, (row_number() over (order by p.id) - 1) / ${pageSize} as page
                   from (select q.id from lockstep.queue q where q.tenant = ? and ${queues} offset 0) q
-                  cross join lateral (select v.id, v.next_offset from lockstep.partition v where v.queue_id = q.id \
-            and ${partitions} offset 0) p) a
+                  cross join lateral (select v.id, v.next_offset from lockstep.partition v where v.queue_id = q.id
+                      and ${partitions} offset 0) p) a
             group by page order by page""")
             .with("pageSize", PAGE)
             .with("queues", queues)

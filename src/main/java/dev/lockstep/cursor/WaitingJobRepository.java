@@ -30,6 +30,7 @@ import org.jspecify.annotations.NullMarked;
 public class WaitingJobRepository extends PipelineRepository {
     private static final int PAGE = 2000;
 
+    /** The first of the given messages that has a priority and has not been handed out, with what decides whether it can be. */
     private static final String FIRST = Sql.of("""
         select m.message_offset, m.priority, ${marks} as marks, greatest(c.committed, p.log_start - 1) as passed, g.message_filter,
             q.tenant, q.id as queue_id, q.name as queue, p.name as partition, least(q.delayed_processing, 3155760000) as delay
@@ -39,8 +40,8 @@ public class WaitingJobRepository extends PipelineRepository {
         cross join lateral (select * from lockstep.queue where id = p.queue_id offset 0) q
         left join lateral (select * from lockstep.consumer_group where queue_id = q.id and name = a.consumer_group offset 0) g on true
         cross join lateral (select * from lockstep.message where partition_id = p.id and message_offset = a.message_offset offset 0) m
-        where c.scanned is not null and (? or c.marks is not null) and m.priority is not null and m.message_offset >= p.log_start \
-        and ${isAfterMark}
+        where c.scanned is not null and (? or c.marks is not null) and m.priority is not null and m.message_offset >= p.log_start
+            and ${isAfterMark}
         order by m.message_offset limit 1""")
         .with("marks", SharedCursors.marks("c"))
         .with("cursor", Cursors.NEWEST)

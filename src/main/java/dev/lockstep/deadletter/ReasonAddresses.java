@@ -23,8 +23,8 @@ final class ReasonAddresses {
     /** The reason of the dead letter {@code d}. */
     static final String SQL = Sql.of("""
         case when strpos(left(d.error, 1000), '@') > 0
-          then left(regexp_replace(case when length(d.reason) < ${length} then d.reason else ${uncut} end, '${address}', '${mark}', \
-        'g'), ${length})
+          then left(regexp_replace(case when length(d.reason) < ${length} then d.reason else ${uncut} end, '${address}', '${mark}',
+              'g'), ${length})
           else d.reason end""")
         .with("length", LENGTH)
         .with("uncut", UNCUT.formatted("left(d.error, 1000)"))

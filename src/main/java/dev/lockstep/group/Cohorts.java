@@ -112,6 +112,7 @@ public final class Cohorts {
             from (select *, id in (select unnest(array(select id from awaited))) as is_awaited from alike) h
         )""";
 
+    /** The partitions that are measured. One stands for its whole cohort, unless that is split. */
     private static final String PART = """
         , member (id, cohort, partitions, stored, pushed) as materialized (
             select unnest(h.ids), null::bigint, null::bigint, null::bigint, null::bigint from cohort h where h.is_split

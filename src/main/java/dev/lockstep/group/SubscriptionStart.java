@@ -17,10 +17,10 @@ public final class SubscriptionStart {
         return Sql.of("""
             coalesce(case when ${message}.message_offset >= ${cursor}.seek_offset then false
                           when ${cursor}.start_offset is not null then ${message}.message_offset < ${cursor}.start_offset
-                          when ${cursor}.committed is not null and ${group}.first_start_at is not null \
-            then ${message}.created_at < ${group}.first_start_at
-                          else ${group}.mode <> 'all' and ${message}.created_at < least(${group}.start_at, ${group}.registered_at) end, \
-            false)""")
+                          when ${cursor}.committed is not null and ${group}.first_start_at is not null
+                              then ${message}.created_at < ${group}.first_start_at
+                          else ${group}.mode <> 'all' and ${message}.created_at < least(${group}.start_at, ${group}.registered_at) end,
+                              false)""")
             .with("group", group)
             .with("cursor", cursor)
             .with("message", message)

@@ -77,8 +77,8 @@ public class JobRepository extends PipelineRepository {
         pushed as materialized (
             select * from named where not is_copy order by pushed_at desc, message_offset desc, message_id desc limit 1)
         select j.*, j.due_at <= statement_timestamp() as is_due, case when j.is_copy then j.job_id else j.message_id end as origin,
-            d.consumer_group, d.transaction_id, d.message_created_at, coalesce(d.priority, ${defaultPriority}) as priority, d.error, \
-        d.retry_count,
+            d.consumer_group, d.transaction_id, d.message_created_at, coalesce(d.priority, ${defaultPriority}) as priority, d.error,
+                d.retry_count,
             d.failed_at
         from (select * from pushed
               union all

@@ -27,8 +27,8 @@ public class AwaitedQueueRepository extends PipelineRepository {
         select a.queue, a.consumer_group, q.id is not null as is_present,
             case when not q.dead_letter_queue then 'deadLetterQueue=false' when q.max_wait_time_seconds > 0 then 'maxWaitTimeSeconds'
                  when q.retention_enabled and q.retention_seconds > 0 then 'retentionSeconds' end as dropping_option,
-            not r.is_reader and (${isRegistered} or exists (select from lockstep.consumer_group o where o.queue_id = q.id offset 0) \
-        or ${hasAnyCursor})
+            not r.is_reader and (${isRegistered} or exists (select from lockstep.consumer_group o where o.queue_id = q.id offset 0)
+                or ${hasAnyCursor})
                 as is_read_by_others_only,
             q.retention_enabled and q.completed_retention_seconds > 0
                 and (not r.is_reader
@@ -40,8 +40,8 @@ public class AwaitedQueueRepository extends PipelineRepository {
         left join lateral (select * from lockstep.queue where tenant = ? and name = a.queue offset 0) q on true
         left join lateral (select greatest(registered_at, start_at) as began_at from lockstep.consumer_group
                            where queue_id = q.id and name = a.consumer_group offset 0) g on true
-        cross join lateral (select g.began_at is not null or a.consumer_group = '${queueMode}' and ${isRegistered} \
-        or ${hasOwnCursor} as is_reader offset 0) r
+        cross join lateral (select g.began_at is not null or a.consumer_group = '${queueMode}' and ${isRegistered}
+            or ${hasOwnCursor} as is_reader offset 0) r
         order by a.queue collate "C\"""")
         .with("isRegistered", GrouplessRepository.IS_REGISTERED)
         .with("queueMode", Ack.QUEUE_MODE)

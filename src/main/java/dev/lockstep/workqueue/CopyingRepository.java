@@ -25,8 +25,8 @@ public class CopyingRepository extends PipelineRepository {
 
     static final String READ = SharedCursorReadRepository.readWith(Sql.of("""
         (${fromLog} m.partition_id = s.partition_id and s.marks is null and m.priority is not null and m.message_offset > ${scanned}
-             and m.message_offset <= least(s.last, least(s.last, ${scanned}) + ${maxScanned}) order by m.message_offset \
-        limit ${maxCopied})""")
+             and m.message_offset <= least(s.last, least(s.last, ${scanned}) + ${maxScanned}) order by m.message_offset
+                 limit ${maxCopied})""")
         .with("fromLog", SharedCursorReadRepository.FROM_LOG)
         .with("scanned", "greatest(s.scanned, s.committed)")
         .with("maxScanned", MAX_SCANNED)
@@ -35,8 +35,8 @@ public class CopyingRepository extends PipelineRepository {
 
     /** Counts anew if retention has removed some of the copies. */
     private static final String AHEAD = Sql.of("""
-        select case when c.committed < a.was or c.committed >= c.scanned then (${countAhead}) \
-        else c.ahead + a.copied - (${countPassed}) end as ahead
+        select case when c.committed < a.was or c.committed >= c.scanned then (${countAhead})
+            else c.ahead + a.copied - (${countPassed}) end as ahead
         from (select ?::bigint as partition_id, ?::text as consumer_group, ?::bigint as was, ?::bigint as committed, ?::bigint as scanned,
                   ?::bigint as copied) a
         cross join lateral ${cursor} c""")
