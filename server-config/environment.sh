@@ -10,6 +10,18 @@ lockstep_unwrap() {
     if [ -n "$lockstep_value" ]; then export "$1=$lockstep_value"; else unset "$1"; fi
 }
 
+# Sets each of these variables to the system property of the same name, if the options for Java have one. A property has precedence.
+lockstep_take_properties() {
+    lockstep_options=" ${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} ${JAVA_OPTS-} ${_JAVA_OPTIONS-}"
+    case $lockstep_options in *-D*) ;; *) return 0 ;; esac
+    for lockstep_name; do
+        lockstep_property=$(echo "$lockstep_name" | tr 'A-Z_' 'a-z.')
+        lockstep_value=$(printf %s "$lockstep_options" | tr '\t\r\n' '   ' \
+            | sed -nE "s/.* [\"']?-D$lockstep_property=(\"([^\"]*)\"|'([^']*)'|([^ \"']*)).*/\\2\\3\\4/p")
+        [ -z "$lockstep_value" ] || export "$lockstep_name=$lockstep_value"
+    done
+}
+
 # Prints a part of a URL without its percent-encoding.
 lockstep_decode() (
     rest=$1

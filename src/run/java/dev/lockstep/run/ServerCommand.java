@@ -27,14 +27,17 @@ final class ServerCommand {
     private static final String SIZING = "-Xms64m -Xmx1g -XX:+ExitOnOutOfMemoryError";
     private static final Pattern HEAP_LIMIT = Pattern.compile("-Xmx|-XX:Max(HeapSize|RAM)");
     private static final Pattern OUT_OF_MEMORY = Pattern.compile("-XX:([+-](Exit|Crash))?OnOutOfMemoryError");
-    private static final Pattern WORD = Pattern.compile("(?:\"[^\"]*\"|'[^']*'|\\S)++");
-    private static final Pattern QUOTED = Pattern.compile("([\"'])(.*?)\\1");
+    /** The JVM reads these variables by itself: the first two before its command line, and the last after it. */
+    private static final List<String> READ_BY_JVM = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
     /** WildFly's five minutes would cut the wait for the database, or a long migration, short. */
     private static final int START_SECONDS = 86_400;
 
     private final Map<String, String> environment;
     private final List<String> arguments;
-    private final List<String> usersOptions;
+    /** Those of the user's options that go on the command line. */
+    private final List<String> passedOptions;
+    private final List<String> allOptions;
+    private final UsersOptions usersOptions;
     private final Settings settings;
     private final int portOffset;
     private final List<String> options = new ArrayList<>(List.of(
@@ -52,20 +55,21 @@ final class ServerCommand {
     ServerCommand(Map<String, String> variables, List<String> arguments) {
         this.arguments = arguments;
         environment = SecretFiles.read(variables, warning -> System.err.println("[WARN] " + warning));
-        String sizing = variable("JAVA_OPTS").orElse(defaultSizing());
-        usersOptions = words(variables.getOrDefault("SERVER_TOOL_OPTIONS", "") + " " + sizing);
+        variable("SERVER_LAST_OPTIONS").ifPresent(last -> environment.put("_JAVA_OPTIONS", last));
+        passedOptions = optionsIn("SERVER_TOOL_OPTIONS", "JAVA_OPTS");
+        List<String> given = optionsIn("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "SERVER_TOOL_OPTIONS", "JAVA_OPTS", "_JAVA_OPTIONS");
+        usersOptions = new UsersOptions(given);
+        List<String> sizing = variable("JAVA_OPTS").isPresent() ? List.of() : usersOptions.complement(defaultSizing());
+        allOptions = Stream.concat(sizing.stream(), given.stream()).toList();
         Map<String, String> values = new HashMap<>(environment);
-        Stream.of(words(variables.getOrDefault("JAVA_TOOL_OPTIONS", "")), usersOptions, arguments).flatMap(List::stream)
+        Stream.concat(allOptions.stream(), arguments.stream())
             .filter(option -> option.startsWith("-D") && option.contains("=")).map(option -> option.substring(2).split("=", 2))
             .forEach(property -> values.put(property[0], property[1]));
         settings = Settings.of(values, SecretFiles.names(variables));
         portOffset = Integer.parseInt(values.getOrDefault("jboss.socket.binding.port-offset", "0"));
 
         if (settings.flag(Setting.JVM_TUNING)) {
-            // the server's JVM reads these variables by itself
-            Stream<String> inherited = Stream.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
-                .flatMap(name -> words(variables.getOrDefault(name, "")).stream());
-            options.addAll(JvmTuning.ofThisJvm().optionsBeside(Stream.concat(inherited, usersOptions.stream()).toList()));
+            options.addAll(JvmTuning.ofThisJvm().optionsBeside(allOptions));
         }
         if (Runtime.version().feature() < 25) {
             // 20 times a second by default, which is a tenth of what an idle server costs
@@ -85,21 +89,26 @@ final class ServerCommand {
         if (settings.isGiven(Setting.TLS_KEY_STORE) || settings.isGiven(Setting.TLS_PASSWORD)) {
             options.addAll(List.of("-Dlauncher.http=false", "-Dlauncher.https=true", "-Dlauncher.key-store=" + checkedKeyStore()));
         }
+        options.addAll(sizing);
     }
 
     private Optional<String> variable(String name) {
         return Optional.ofNullable(environment.get(name)).filter(value -> !value.isBlank());
     }
 
-    private String defaultSizing() {
-        return variable("JBOSS_JAVA_SIZING").orElse(SIZING);
+    private List<String> optionsIn(String... variables) {
+        return Stream.of(variables).flatMap(name -> UsersOptions.words(environment.getOrDefault(name, "")).stream()).toList();
+    }
+
+    private List<String> defaultSizing() {
+        return UsersOptions.words(variable("JBOSS_JAVA_SIZING").orElse(SIZING));
     }
 
     /** Names the defaults that {@code JAVA_OPTS} drops without a substitute. It quotes none of the user's options, which may be secret. */
     Optional<String> sizingWarning() {
-        String given = variable("JAVA_TOOL_OPTIONS").orElse("") + " " + String.join(" ", usersOptions);
-        List<String> lost = Stream.of(HEAP_LIMIT, OUT_OF_MEMORY).filter(kind -> !kind.matcher(given).find())
-            .flatMap(kind -> words(defaultSizing()).stream().filter(kind.asPredicate())).toList();
+        List<String> lost = Stream.of(HEAP_LIMIT, OUT_OF_MEMORY)
+            .filter(kind -> variable("JAVA_OPTS").isPresent() && !usersOptions.has(kind))
+            .flatMap(kind -> defaultSizing().stream().filter(kind.asPredicate())).toList();
         return lost.isEmpty() ? Optional.empty() : Optional.of("JAVA_OPTS replaces " + String.join(" ", lost)
             + ". Repeat that there, or add your options with JAVA_TOOL_OPTIONS instead (docs/install.md)");
     }
@@ -107,10 +116,6 @@ final class ServerCommand {
     @SuppressWarnings("SystemConsoleNull") // Java 17 has no other way to tell
     private static boolean hasTerminal() {
         return System.console() != null;
-    }
-
-    private static List<String> words(String line) {
-        return WORD.matcher(line).results().map(word -> QUOTED.matcher(word.group()).replaceAll("$2")).toList();
     }
 
     /** WildFly would start without a key, and fail each handshake. */
@@ -168,10 +173,9 @@ final class ServerCommand {
     ProcessBuilder build(Path home, Path folder) throws IOException {
         List<String> line = new ArrayList<>(StandaloneCommandBuilder.of(home).setJavaOptions(List.of()).setBaseDirectory(folder)
             .addModuleDir(LoginModule.write(folder).toString()).build());
-        // of two values for an option the later one counts
-        line.addAll(1, usersOptions);
-        line.addAll(1, options);
-        line.add(1, "-Djava.io.tmpdir=" + Files.createDirectories(folder.resolve("tmp")));
+        line.addAll(1, passedOptions);
+        line.addAll(1, usersOptions.complement(options));
+        line.addAll(1, usersOptions.complement(List.of("-Djava.io.tmpdir=" + Files.createDirectories(folder.resolve("tmp")))));
         line.add(1, "-D" + StopNotice.FOLDER + "=" + folder);
         // otherwise calls during the start would wait instead of getting an error that says to retry
         line.add("--graceful-startup=false");
@@ -183,12 +187,14 @@ final class ServerCommand {
     ProcessBuilder buildTool(Path home, Class<?> main) {
         List<String> line = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",
             "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-cp", System.getProperty("java.class.path")));
-        Stream.concat(usersOptions.stream(), arguments.stream())
+        Stream.concat(allOptions.stream(), arguments.stream())
             .filter(option -> option.startsWith("-D") && !option.matches("-D(com\\.sun\\.management|java\\.util\\.logging).*"))
             .forEach(line::add);
         line.add(main.getName());
         arguments.stream().filter(argument -> !argument.startsWith("-D")).forEach(line::add);
-        return withEnvironment(home, line);
+        ProcessBuilder tool = withEnvironment(home, line);
+        READ_BY_JVM.forEach(tool.environment()::remove);
+        return tool;
     }
 
     /** Returns the exit status of such a tool, which ends with the launcher at the latest. */

@@ -50,6 +50,15 @@ class ContainerExamplesTest {
         assertHas(job(), contexts.toArray(String[]::new));
     }
 
+    /** A namespace with a quota refuses a pod that lacks one of the figures. */
+    @Test
+    void theJobDeclaresTheResourcesThatTheNodesDeclare() throws IOException {
+        String resources = "(?m)^( +resources:\\n.*\\n.*\\n)";
+
+        assertEquals(first("server-config/kubernetes.yaml", resources).replaceAll(": [^{,}]+", ""),
+            first(MANUAL, resources).replaceAll(": [^{,}]+", ""));
+    }
+
     private static String job() throws IOException {
         return first(MANUAL, "(?s)(kind: Job.*?)```");
     }

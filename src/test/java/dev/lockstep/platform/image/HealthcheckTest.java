@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.lockstep.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -90,6 +91,63 @@ class HealthcheckTest {
         settings.remove("LOCKSTEP_MANAGEMENT_PORT");
 
         assertFalse(assertExit(0).contains("/health/ready"));
+    }
+
+    /** The server on 127.0.0.1 is another node, which is unhealthy. */
+    @ParameterizedTest
+    @CsvSource({"LOCKSTEP_BIND_ADDRESS, 127.0.0.2", "LOCKSTEP_BIND_ADDRESS, '\"127.0.0.2\"'", "QUEEN_BIND_ADDR, 127.0.0.2",
+        "LOCKSTEP_BIND_ADDRESS, [::ffff:127.0.0.2]", "JAVA_TOOL_OPTIONS, -Xmx2g -Dlockstep.bind-address=127.0.0.2 -Dother=1",
+        "JAVA_OPTS, -Dlockstep.bind-address=127.0.0.1 \"-Dlockstep.bind-address=127.0.0.2\"", "LOCKSTEP_BIND_ADDRESS_FILE, address"})
+    void asksTheAddressThatTheNodeIsBoundTo(String variable, String value) throws Exception {
+        answer("/health", 503, "{}");
+        answer("/health/ready", 200, checks(""));
+        settings.put(variable, variable.endsWith("_FILE") ? Files.writeString(bin.resolve(value), "127.0.0.2\r\n").toString() : value);
+
+        assertExitBeside("127.0.0.2", port, 200, 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LOCKSTEP_MANAGEMENT_BIND_ADDRESS, 127.0.0.2", "JAVA_OPTS, -Djboss.bind.address.management=127.0.0.2"})
+    void asksTheAddressOfTheManagementPort(String variable, String value) throws Exception {
+        answer("/health", 200, "{}");
+        settings.put(variable, value);
+
+        assertExitBeside("127.0.0.2", port, 503, 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.0.0.0", "::", "[::]", "0:0:0:0:0:0:0:0"})
+    void reachesANodeThatListensOnAllAddresses(String address) throws Exception {
+        answer("/health", 200, "{}");
+        settings.putAll(Map.of("LOCKSTEP_BIND_ADDRESS", address, "LOCKSTEP_MANAGEMENT_BIND_ADDRESS", address));
+
+        assertExit(0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-Dlockstep.port=%1$d -Dlockstep.context-root=queues/", "-Djboss.socket.binding.port-offset=%2$d"})
+    void findsAPortThatASystemPropertySets(String options) throws Exception {
+        answer("/health", 503, "{}");
+        answer("/health/ready", 200, checks(""));
+        int other = FreePorts.next();
+        settings.put("JAVA_TOOL_OPTIONS", options.formatted(other, other - Integer.parseInt(port)));
+
+        assertExitBeside("127.0.0.1", Integer.toString(other), 200, 0);
+    }
+
+    private void assertExitBeside(String address, String otherPort, int status, int exit) throws Exception {
+        HttpServer other = HttpServer.create(new InetSocketAddress(address, Integer.parseInt(otherPort)), 0);
+        other.createContext("/", call -> {
+            try (call) {
+                call.sendResponseHeaders(call.getRequestURI().getPath().matches("(/queues)?/health(/ready)?") ? status : 404, -1);
+            }
+        });
+        other.start();
+        try {
+            assertExit(exit);
+        } finally {
+            other.stop(0);
+        }
     }
 
     private static String checks(String down) {
