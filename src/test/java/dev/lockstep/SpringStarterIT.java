@@ -16,6 +16,7 @@ import org.junit.platform.suite.api.Suite;
     "dev.lockstep.spring.SpringConventionsIT",
     "dev.lockstep.spring.SpringDiscoveryIT",
     "dev.lockstep.spring.SpringExamplesIT",
+    "dev.lockstep.spring.SpringFailureLogIT",
     "dev.lockstep.spring.SpringFallbackIT",
     "dev.lockstep.spring.SpringFromJmsIT",
     "dev.lockstep.spring.SpringGivenUpIT",

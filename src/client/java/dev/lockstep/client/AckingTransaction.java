@@ -2,6 +2,7 @@ package dev.lockstep.client;
 
 import dev.lockstep.client.Assignment.Turn;
 import dev.lockstep.client.TransactionalHandler.Transaction;
+import dev.lockstep.client.internal.CallMdc;
 import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.Message;
 import java.sql.Connection;
@@ -23,6 +24,7 @@ final class AckingTransaction implements Transactor.Work, Transactor.Ending {
 
     private final Plan plan;
     private final Assignment assignment;
+    private final CallMdc mdc;
     private final Consumer<Attempt> afterTimeout;
     private final TransactionProgress progress;
     private List<Leased> messages;
@@ -33,9 +35,10 @@ final class AckingTransaction implements Transactor.Work, Transactor.Ending {
     private @Nullable SQLException refusedCommit;
 
     /** @param afterTimeout runs on the thread that takes the assignment over */
-    AckingTransaction(Plan plan, Assignment assignment, Turn turn, Consumer<Attempt> afterTimeout) {
+    AckingTransaction(Plan plan, Assignment assignment, Turn turn, CallMdc mdc, Consumer<Attempt> afterTimeout) {
         this.plan = plan;
         this.assignment = assignment;
+        this.mdc = mdc;
         this.afterTimeout = afterTimeout;
         this.progress = new TransactionProgress(plan.policy());
         this.messages = List.of(turn.message());
@@ -119,7 +122,7 @@ final class AckingTransaction implements Transactor.Work, Transactor.Ending {
         List<Message> list = messages.stream().map(one -> one.received().message()).toList();
         HandlerResult result;
         try {
-            result = call.run(messages, transaction, () -> plan.handler().onMessages(list, transaction));
+            result = call.run(messages, transaction, mdc, () -> plan.handler().onMessages(list, transaction));
         } catch (Exception e) {
             progress.handlerFailed(own, e);
             throw e;

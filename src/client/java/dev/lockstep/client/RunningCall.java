@@ -1,5 +1,6 @@
 package dev.lockstep.client;
 
+import dev.lockstep.client.internal.CallMdc;
 import dev.lockstep.client.internal.OwnTransactions;
 import dev.lockstep.client.internal.WatchedTransaction;
 import dev.lockstep.internal.CallState;
@@ -55,7 +56,7 @@ final class RunningCall {
      * @param handlerContext the argument through which the handler gets the stop signal
      * @throws InterruptedException if the call is abandoned, whatever the handler has returned
      */
-    <T> @Nullable T run(List<Leased> handled, Record handlerContext, Callable<T> handler) throws Exception {
+    <T> @Nullable T run(List<Leased> handled, Record handlerContext, CallMdc mdc, Callable<T> handler) throws Exception {
         messages = handled;
         signal.offerTo(handlerContext);
         ownTransactions.bindToThread();
@@ -65,7 +66,7 @@ final class RunningCall {
         try {
             requireNotAbandoned();
             return context.subscription().observer().aroundCall(received(), () -> {
-                T result = handler.call();
+                T result = mdc.around(handler);
                 requireNotAbandoned();
                 return result;
             });

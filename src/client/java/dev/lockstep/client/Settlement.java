@@ -1,5 +1,6 @@
 package dev.lockstep.client;
 
+import dev.lockstep.client.internal.CallMdc;
 import dev.lockstep.client.internal.Gateways;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.AckError;
@@ -35,6 +36,7 @@ final class Settlement implements Completion.Owner {
     private final Leased leased;
     private final Completer completer;
     private final Conflicts conflicts;
+    private final CallMdc mdc;
     private final long begunAt = System.nanoTime();
     private boolean freesSlot;
     private volatile Supplier<@Nullable Throwable> cause = () -> null;
@@ -48,6 +50,7 @@ final class Settlement implements Completion.Owner {
         this.received = leased.received();
         this.leased = leased;
         this.conflicts = new Conflicts(received.ack());
+        this.mdc = new CallMdc(received.message(), received.ack().consumerGroup());
         this.freesSlot = freesSlot;
     }
 
@@ -55,12 +58,23 @@ final class Settlement implements Completion.Owner {
         return leased.subject();
     }
 
+    CallMdc mdc() {
+        return mdc;
+    }
+
+    /** Logs in the context of the call, and with the message's id, so that a search for the job finds the line. */
+    void logFailure(Level severity, String text, @Nullable Throwable failure) {
+        if (ConsumerContext.LOG.isLoggable(severity)) {
+            mdc.run(() -> ConsumerContext.LOG.log(severity, text + " (message id " + leased.id() + ")", failure));
+        }
+    }
+
     /** Whether a failure of the handler does not count: in a stop it may have been interrupted, or have lost what it depends on. */
     boolean wasStopped(Throwable failure) {
         if (!context.isClosing()) {
             return false;
         }
-        ConsumerContext.LOG.log(Level.INFO, "The handler of " + subject() + " was stopped: " + failure);
+        logFailure(Level.INFO, "The handler of " + subject() + " was stopped: " + failure, null);
         return true;
     }
 
@@ -74,7 +88,7 @@ final class Settlement implements Completion.Owner {
             MissingRight.throwIfCauseOf(failure, subject());
         }
         cause = () -> failure;
-        ConsumerContext.LOG.log(level, "The handler of queue " + received.message().queue() + " failed for message "
+        logFailure(level, "The handler of queue " + received.message().queue() + " failed for message "
             + received.message().transactionId() + (failure == null ? ": " + error : ""), failure);
         String report = AckError.write(error, failure);
         return failure != null && Failures.isFinal(failure) ? received.ack().deadLetter(report)
@@ -117,8 +131,8 @@ final class Settlement implements Completion.Owner {
     }
 
     Result leaseLost(@Nullable String reason) {
-        ConsumerContext.LOG.log(level,
-            "The lease of " + subject() + " is lost, so its step was not committed. " + CAUSES_OF_A_LOST_LEASE + ": " + reason);
+        logFailure(level,
+            "The lease of " + subject() + " is lost, so its step was not committed. " + CAUSES_OF_A_LOST_LEASE + ": " + reason, null);
         return Result.LEASE_LOST;
     }
 
@@ -176,7 +190,7 @@ final class Settlement implements Completion.Owner {
     public void onDeadLetter(Ack ack) {
         try {
             String reason = Objects.toString(AckError.read(ack.error()).error(), "");
-            context.subscription().observer().onDeadLetter(received, reason, cause.get());
+            mdc.run(() -> context.subscription().observer().onDeadLetter(received, reason, cause.get()));
         } catch (Throwable e) {
             ConsumerContext.LOG.log(Level.WARNING, "The observer failed at the dead letter of " + subject(), e);
         }

@@ -68,7 +68,8 @@ final class StepHandling {
         Completion completion;
         keepsLease = false;
         try {
-            Step returned = call.run(List.of(leased), delivery, () -> handler.onMessage(leased.received().message(), delivery));
+            Step returned = call.run(List.of(leased), delivery, settlement.mdc(),
+                () -> handler.onMessage(leased.received().message(), delivery));
             if (!finish(call)) {
                 return Result.UNSETTLED;
             }

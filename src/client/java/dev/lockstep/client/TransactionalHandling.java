@@ -50,7 +50,8 @@ final class TransactionalHandling implements Consumer.Handler {
         for (Optional<Turn> turn = assignment.next(); turn.isPresent(); turn = assignment.next()) {
             Delivery delivery = new Delivery(assignment, turn.get());
             if (!delivery.reportEarlierOutcome()) {
-                Attempt attempt = new AckingTransaction(plan, assignment, turn.get(), delivery::settleAndGoOn).execute();
+                Attempt attempt =
+                    new AckingTransaction(plan, assignment, turn.get(), delivery.settlement.mdc(), delivery::settleAndGoOn).execute();
                 delivery.settle(attempt);
             }
         }
@@ -96,7 +97,7 @@ final class TransactionalHandling implements Consumer.Handler {
             if (attempt instanceof Attempt.Committed committed) {
                 assignment.settled(committed.messages());
             } else if (attempt instanceof Attempt.ListFailed list) {
-                ConsumerContext.LOG.log(list.failure() instanceof TransactionProgress.NotCompleted ? Level.DEBUG : Level.WARNING,
+                settlement.logFailure(list.failure() instanceof TransactionProgress.NotCompleted ? Level.DEBUG : Level.WARNING,
                     "A list that begins with " + settlement.subject() + " has failed, and its messages run one by one", list.failure());
                 assignment.repeatEach(list.messages(), list.mayHaveCommitted());
             } else if (attempt instanceof Attempt.NotAcked notAcked) {
@@ -140,7 +141,7 @@ final class TransactionalHandling implements Consumer.Handler {
         /** The next ack tells whether a commit without an answer has happened. */
         private void disrupted(Attempt.Disrupted attempt) {
             if (mayRepeat()) {
-                ConsumerContext.LOG.log(Level.DEBUG, "The transaction of " + settlement.subject() + " is repeated", attempt.failure());
+                settlement.logFailure(Level.DEBUG, "The transaction of " + settlement.subject() + " is repeated", attempt.failure());
                 assignment.repeat(turn, attempt.mayHaveCommitted());
             } else {
                 failed(attempt.failure(), attempt.isLate());
@@ -152,7 +153,7 @@ final class TransactionalHandling implements Consumer.Handler {
                 return;
             }
             if (Failures.isFull(failure)) {
-                ConsumerContext.LOG.log(Level.WARNING, "The handler of " + settlement.subject() + " waits for room: " + failure);
+                settlement.logFailure(Level.WARNING, "The handler of " + settlement.subject() + " waits for room: " + failure, null);
                 report(ack.retry().delay(ResultAcks.PAUSE), isLate);
             } else {
                 report(settlement.failed(AckError.describe(failure), failure), isLate);

@@ -6,6 +6,7 @@ import dev.lockstep.platform.error.FailureLog;
 import dev.lockstep.worker.spi.DeployedHandler;
 import dev.lockstep.worker.spi.FailureClassifier;
 import dev.lockstep.worker.spi.HandlerRegistration.Selecting;
+import dev.lockstep.worker.spi.Mdc;
 import dev.lockstep.worker.spi.WorkerEvent;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,11 +28,22 @@ final class ApplicationCode {
     private final DeployedHandler handler;
     private final WorkerTransactionService transaction;
     private final HandlerMetrics metrics;
+    private volatile @Nullable Mdc mdc;
 
     ApplicationCode(DeployedHandler handler, WorkerTransactionService transaction, HandlerMetrics metrics) {
         this.handler = handler;
         this.transaction = transaction;
         this.metrics = metrics;
+    }
+
+    /** The logging context of the server and the application. The first call finds it, when the application has set up its logging. */
+    Mdc mdc() {
+        Mdc found = mdc;
+        if (found == null) {
+            found = Mdc.seenBy(ApplicationCode.class, handler.type());
+            mdc = found;
+        }
+        return found;
     }
 
     /** Runs code whose leak costs no message an attempt. The leak is logged and counted as a failure of the handler. */

@@ -4,29 +4,32 @@ import dev.lockstep.claim.PoppedMessage;
 import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.internal.CallState;
 import dev.lockstep.message.MessageHeaders;
+import dev.lockstep.platform.database.DatabaseFailure;
+import dev.lockstep.platform.error.CallLog;
 import dev.lockstep.platform.error.LogText;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.trace.TraceContext;
-import dev.lockstep.step.AckError;
 import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.worker.CallContext.Signals;
 import dev.lockstep.worker.spi.DeployedHandler;
 import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.ListAdapter;
+import dev.lockstep.worker.spi.Mdc;
 import dev.lockstep.worker.spi.Message;
 import dev.lockstep.worker.spi.WorkerEvent;
 import dev.lockstep.worker.spi.WorkerEvent.Kind;
+import java.util.HashMap;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** One call of a handler: its messages, its context, its output and the events about them. No exception of the handler leaves it. */
 final class HandlerCall {
-    private static final System.Logger LOG = System.getLogger(HandlerCall.class.getName());
-    /** More lines in a second than this are left out of the log, so that a handler that fails for every message does not fill the disk. */
-    private static final int MAX_LINES_PER_SECOND = 10;
-    private static final AtomicLong LOGGED_SECOND = new AtomicLong();
-    private static final AtomicLong LINES = new AtomicLong();
+    private static final CallLog LOG = new CallLog(System.getLogger(HandlerCall.class.getName()), System::nanoTime);
+    private static final String LOST_LEASE = "the lease is lost, so the result has no effect. The job was aborted, its lease has expired,"
+        + " or an operator has released or skipped it";
 
     /** What all calls share. */
     record Services(ContextSteps steps, HandlerSqlRepository sql, HandlerMetrics metrics, boolean hidesPayloads) {
@@ -43,6 +46,8 @@ final class HandlerCall {
     private final UndeploymentDetector departure;
     private final List<Message> messages;
     private final HandlerOutput output;
+    /** The logging context at the end of the handler. Its failure is logged later, and maybe by another thread. */
+    private volatile Map<String, String> mdcOfHandler = Map.of();
 
     HandlerCall(DeployedHandler handler, ApplicationCode application, HandlerPlan plan, List<HeldMessage> held, CallState state,
                 Services services, Signals signals, HandlerActivity activity, UndeploymentDetector departure) {
@@ -107,6 +112,17 @@ final class HandlerCall {
         return signals.leaseLost().getAsBoolean();
     }
 
+    /** Runs code as one request of the application, with the message in the logging context. */
+    Disposition inRequest(Supplier<Disposition> code, Function<Throwable, Disposition> failed) {
+        return application.mdc().call(mdcOfMessage(), () -> application.inRequest(code, failed));
+    }
+
+    private Map<String, String> mdcOfMessage() {
+        Map<String, String> entries = new HashMap<>(Mdc.entriesOf(messages.get(0), plan.group()));
+        entries.replaceAll((key, value) -> LogText.of(value));
+        return entries;
+    }
+
     /** Calls the handler. The thread must be in a request of its application. */
     Disposition run() {
         return activity.during(messages.get(0), attempt(), state, this::call);
@@ -133,6 +149,7 @@ final class HandlerCall {
         } catch (Throwable thrown) {
             return context.refusal().orElseGet(() -> dispositionOf(thrown));
         } finally {
+            mdcOfHandler = application.mdc().copy();
             context.close();
             services.metrics().end(state);
         }
@@ -180,7 +197,9 @@ final class HandlerCall {
         reportFailure(disposition);
         fire(Kind.ABANDONED, why, disposition.failure());
         if (disposition.failure() != null) {
-            log(System.Logger.Level.WARNING, "abandoned, and will be handled again: " + why, null);
+            // in an outage, each call would repeat the stack of its lost connection
+            boolean isOutage = DatabaseFailure.of(disposition.failure()).isOutage();
+            log(System.Logger.Level.WARNING, "abandoned, and will be handled again: " + why, isOutage ? null : disposition.failure());
         }
     }
 
@@ -193,12 +212,13 @@ final class HandlerCall {
     void reportLeaseLost(Disposition disposition, String why) {
         reportFailure(disposition);
         fire(Kind.ABANDONED, why, disposition.failure());
-        logLostLease(plan, held());
+        log(System.Logger.Level.WARNING, LOST_LEASE, disposition.failure());
     }
 
     static void logLostLease(HandlerPlan plan, HeldMessage held) {
-        log(plan, held, System.Logger.Level.WARNING, "the lease is lost, so the result has no effect. The job was aborted, its lease has"
-            + " expired, or an operator has released or skipped it", null);
+        if (LOG.admits()) {
+            LOG.write(System.Logger.Level.WARNING, line(plan, held.message(), LOST_LEASE), held.message().id(), null);
+        }
     }
 
     /** Reports that the thread hangs at the end of the transaction. */
@@ -211,7 +231,8 @@ final class HandlerCall {
     void reportSplit(Disposition disposition) {
         fire(Kind.ABANDONED, "its list was rolled back: " + disposition.reason(), null);
         if (disposition.failed()) {
-            log(System.Logger.Level.INFO, "a list of " + held.size() + " failed, and is handled one by one: " + disposition.reason(), null);
+            log(System.Logger.Level.INFO, "a list of " + held.size() + " failed, and is handled one by one: " + disposition.reason(),
+                disposition.failure());
         }
     }
 
@@ -220,20 +241,11 @@ final class HandlerCall {
         reportFailure(disposition);
         fire(kind, disposition.reason(), disposition.failure());
         if (kind == Kind.DEAD_LETTERED) {
-            log(System.Logger.Level.WARNING, "is a dead letter: " + disposition.reason(), loggable(disposition.failure()));
+            log(System.Logger.Level.WARNING, "is a dead letter: " + disposition.reason(), disposition.failure());
         } else if (kind == Kind.RETRIED && disposition.failed()) {
-            log(System.Logger.Level.WARNING, "failed, next attempt in " + disposition.delayMillis() + " ms: " + disposition.reason(), null);
+            log(System.Logger.Level.WARNING, "failed, next attempt in " + disposition.delayMillis() + " ms: " + disposition.reason(),
+                disposition.failure());
         }
-    }
-
-    /** Where payloads are hidden, the log gets only the stack of a failed mapping. */
-    private Throwable loggable(Throwable failure) {
-        if (failure == null || !services.hidesPayloads() || !AckError.mayQuotePayload(failure)) {
-            return failure;
-        }
-        Throwable stack = new Throwable("the stack of " + failure.getClass().getName());
-        stack.setStackTrace(failure.getStackTrace());
-        return stack;
     }
 
     private void reportFailure(Disposition disposition) {
@@ -251,18 +263,16 @@ final class HandlerCall {
     }
 
     private void log(System.Logger.Level level, String what, Throwable failure) {
-        log(plan, held(), level, what, failure);
+        if (LOG.admits()) {
+            Map<String, String> entries = new HashMap<>(mdcOfHandler);
+            entries.putAll(mdcOfMessage());
+            application.mdc().run(entries, () -> LOG.write(level, line(plan, held().message(), what), held().message().id(),
+                failure != null && services.hidesPayloads() ? CallLog.withoutPayload(failure) : failure));
+        }
     }
 
-    private static void log(HandlerPlan plan, HeldMessage held, System.Logger.Level level, String what, Throwable failure) {
-        long second = System.nanoTime() / 1_000_000_000L;
-        if (LOGGED_SECOND.getAndSet(second) != second) {
-            LINES.set(0);
-        }
-        if (LINES.incrementAndGet() <= MAX_LINES_PER_SECOND) {
-            PoppedMessage message = held.message();
-            LOG.log(level, LogText.of("Handler %s, queue %s, partition %s, message %s, attempt %d: %s".formatted(plan.name(),
-                message.queue(), message.partition(), message.transactionId(), message.deliveryAttempt(), what)), failure);
-        }
+    private static String line(HandlerPlan plan, PoppedMessage message, String what) {
+        return "Handler %s, queue %s, partition %s, message %s, attempt %d: %s".formatted(plan.name(), message.queue(), message.partition(),
+            message.transactionId(), message.deliveryAttempt(), what);
     }
 }

@@ -66,7 +66,7 @@ final class HandlerTransaction {
     /** Calls the handler and ends the transaction. */
     Attempt run(ApplicationCode application) {
         Disposition disposition =
-            application.inRequest(() -> callAndEnd(application), failure -> rollBack(call.dispositionOf(failure)));
+            call.inRequest(() -> callAndEnd(application), failure -> rollBack(call.dispositionOf(failure)));
         if (!call.state().finish() || hasSettler.getAndSet(true)) {
             return new Attempt(Outcome.TAKEN_OVER, disposition);
         }

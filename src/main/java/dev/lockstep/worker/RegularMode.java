@@ -54,7 +54,7 @@ public class RegularMode {
                 try {
                     watch.accept(Deadline.withoutTransaction(state, worker.plan().timeout(), call::timeOut,
                         late -> settleAndEnd(lease, call, late)));
-                    disposition = worker.application().inRequest(call::run, call::dispositionOf);
+                    disposition = call.inRequest(call::run, call::dispositionOf);
                 } finally {
                     isHandedOver = !state.finish();
                 }

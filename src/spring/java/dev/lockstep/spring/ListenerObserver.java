@@ -4,6 +4,7 @@ import dev.lockstep.client.ConsumerObserver;
 import dev.lockstep.client.ReceivedMessage;
 import dev.lockstep.client.Transactor;
 import dev.lockstep.worker.spi.HandlerResult;
+import dev.lockstep.worker.spi.Mdc;
 import dev.lockstep.worker.spi.Message;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
@@ -183,10 +184,7 @@ final class ListenerObserver implements ConsumerObserver {
 
     private void fillMdc(Message message) {
         if (HAS_MDC) {
-            MDC.put(Observations.QUEUE, message.queue());
-            MDC.put(Observations.PARTITION, message.partition());
-            MDC.put(Observations.GROUP, group);
-            MDC.put(Observations.MESSAGE, message.id().toString());
+            Mdc.entriesOf(message, group).forEach(MDC::put);
         }
     }
 

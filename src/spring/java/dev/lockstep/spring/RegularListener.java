@@ -1,6 +1,7 @@
 package dev.lockstep.spring;
 
 import dev.lockstep.client.StepHandler;
+import dev.lockstep.client.internal.CallMdc;
 import dev.lockstep.client.internal.ResultAcks;
 import dev.lockstep.step.Step;
 import dev.lockstep.worker.spi.HandlerResult;
@@ -18,7 +19,7 @@ record RegularListener(ListenerMethod method, List<ListenerInterceptor<?>> inter
         boolean hasLeaked;
         try (InterceptorScope scope = new InterceptorScope()) {
             scope.open(interceptors, message);
-            result = method.call(List.of(message), delivery);
+            result = CallMdc.aroundMethod(() -> method.call(List.of(message), delivery));
         } finally {
             hasLeaked = LeakedTransaction.rollBack();
         }

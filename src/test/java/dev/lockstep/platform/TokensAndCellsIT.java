@@ -8,7 +8,7 @@ import org.junit.platform.suite.api.Suite;
 /** The tests of {@link TokensAndCells}. */
 @Suite
 @SelectClasses(names = {"dev.lockstep.platform.cell.CellsIT", "dev.lockstep.platform.cell.OneAddressIT",
-    "dev.lockstep.platform.security.HiddenPayloadsIT"})
+    "dev.lockstep.platform.security.HiddenPayloadsIT", "dev.lockstep.worker.LoggedFailuresIT"})
 public class TokensAndCellsIT {
     @AfterSuite
     static void stop() {

@@ -5,7 +5,10 @@ import dev.lockstep.worker.passing.PassingHandler;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** A server with tokens, tenants and the further cells {@code eu} and {@code us}. It hides payloads from callers that may only read. */
+/**
+ * A server with tokens, tenants and the further cells {@code eu} and {@code us}. It hides payloads from callers that may only read, and
+ * logs each entry also as JSON.
+ */
 public final class TokensAndCells {
     private static ServerProcess server;
 
@@ -25,7 +28,7 @@ public final class TokensAndCells {
             server = ServerProcess.named("cells").running(war).on(database)
                 .with("LOCKSTEP_CELLS", "eu, us").with("QUEEN_TENANCY_HEADER", "true").with("QUEEN_KV_TRUSTED_PROXY", "1")
                 .with("JWT_ENABLED", "true").with("JWT_SECRET", Tokens.SECRET).with("LOCKSTEP_JWT_READ_ONLY_PAYLOADS", "false")
-                .with("LOCKSTEP_JWT_QUEUE_ROLES", "true");
+                .with("LOCKSTEP_JWT_QUEUE_ROLES", "true").with("LAUNCHER_JSON_LOG", "INFO");
             server.start();
         }
         return server;

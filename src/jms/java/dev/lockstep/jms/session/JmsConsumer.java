@@ -225,7 +225,8 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
             session.connection.provider.transport().runListener(() -> current.onMessage(receipt.message()));
             session.handled();
         } catch (RuntimeException | Error e) {
-            Provider.LOG.log(System.Logger.Level.WARNING, "A listener of " + source.destination() + " failed", e);
+            Provider.LOG.log(System.Logger.Level.WARNING,
+                "A listener of " + source.destination() + " failed for message " + receipt.message().getJMSMessageID(), e);
             Optional<JMSException> denied = Failures.missingRight(e);
             if (session.acknowledgesItself()) {
                 session.rollBack(denied.isPresent() ? null : AckError.write(AckError.describe(e), e));

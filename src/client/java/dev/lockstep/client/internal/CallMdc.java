@@ -1,0 +1,65 @@
+package dev.lockstep.client.internal;
+
+import dev.lockstep.worker.spi.Mdc;
+import dev.lockstep.worker.spi.Message;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the logging context of a handler's call. The call's failure is logged when observers and interceptors have cleared that context, or
+ * on another thread.
+ */
+@NullMarked
+public final class CallMdc {
+    private static final Mdc MDC = Mdc.seenBy(CallMdc.class);
+    private static final ThreadLocal<@Nullable CallMdc> CURRENT = new ThreadLocal<>();
+
+    private final Message message;
+    private final String group;
+    private volatile Map<String, String> entries = Map.of();
+    /** Only the call's thread uses it. */
+    private int entered;
+
+    public CallMdc(Message message, String group) {
+        this.message = message;
+        this.group = group;
+    }
+
+    /** Calls the handler, and keeps its context: that of its beginning for a timeout, and then that of its end. */
+    public <T> T around(Callable<T> handler) throws Exception {
+        CURRENT.set(this);
+        try {
+            return record(handler);
+        } finally {
+            CURRENT.remove();
+        }
+    }
+
+    /** For a handler that sets a context around a method of the application: that method's context is kept instead. */
+    public static <T> T aroundMethod(Callable<T> method) throws Exception {
+        CallMdc call = CURRENT.get();
+        return call == null ? method.call() : call.record(method);
+    }
+
+    private <T> T record(Callable<T> code) throws Exception {
+        int own = ++entered;
+        entries = MDC.copy();
+        try {
+            return code.call();
+        } finally {
+            if (own == entered) {
+                entries = MDC.copy();
+            }
+        }
+    }
+
+    /** Runs code with the entries that name the message, and with those of its call, if there was one. */
+    public void run(Runnable code) {
+        Map<String, String> all = new HashMap<>(Mdc.entriesOf(message, group));
+        all.putAll(entries);
+        MDC.run(all, code);
+    }
+}

@@ -1,0 +1,80 @@
+package dev.lockstep.platform.error;
+
+import dev.lockstep.step.AckError;
+import java.lang.System.Logger.Level;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the lines about failed calls of handlers. A handler that fails for every message must not fill the disk. */
+@NullMarked
+public final class CallLog {
+    private static final int MAX_LINES_PER_SECOND = 10;
+    private static final int MAX_EXCEPTIONS = 50;
+
+    private final System.Logger log;
+    private final LongSupplier nanoTime;
+    private long second;
+    private long lines;
+    private long leftOut;
+
+    public CallLog(System.Logger log, LongSupplier nanoTime) {
+        this.log = log;
+        this.nanoTime = nanoTime;
+    }
+
+    /** Whether there is room for another line in this second. If so, the caller must {@link #write} it. */
+    public synchronized boolean admits() {
+        long now = TimeUnit.NANOSECONDS.toSeconds(nanoTime.getAsLong());
+        lines = now == second ? lines + 1 : 1;
+        second = now;
+        if (lines > MAX_LINES_PER_SECOND) {
+            leftOut++;
+        }
+        return lines <= MAX_LINES_PER_SECOND;
+    }
+
+    /** Writes the text on one line, with the message's id, and with the number of lines that there was no room for. */
+    public void write(Level level, String text, UUID messageId, @Nullable Throwable failure) {
+        long missing = takeLeftOut();
+        log.log(level, LogText.of(text) + " (message id " + messageId
+            + (missing == 0 ? ")" : "; " + missing + " lines about other calls were left out)"), failure);
+    }
+
+    private synchronized long takeLeftOut() {
+        long missing = leftOut;
+        leftOut = 0;
+        return missing;
+    }
+
+    /** If a mapping has failed, returns only the classes and stacks of the exceptions, because their texts may quote the payload. */
+    public static Throwable withoutPayload(Throwable failure) {
+        return mayQuotePayload(failure, newSet()) ? stacksOf(failure, newSet()) : failure;
+    }
+
+    private static boolean mayQuotePayload(Throwable failure, Set<Throwable> seen) {
+        return seen.add(failure) && (seen.size() > MAX_EXCEPTIONS || AckError.mayQuotePayload(failure)
+            || Stream.concat(Stream.ofNullable(failure.getCause()), Stream.of(failure.getSuppressed()))
+                .anyMatch(inner -> mayQuotePayload(inner, seen)));
+    }
+
+    private static Throwable stacksOf(Throwable failure, Set<Throwable> seen) {
+        Throwable stack = new Throwable("the stack of " + failure.getClass().getName());
+        stack.setStackTrace(failure.getStackTrace());
+        if (seen.add(failure) && seen.size() < MAX_EXCEPTIONS) {
+            Stream.ofNullable(failure.getCause()).forEach(cause -> stack.initCause(stacksOf(cause, seen)));
+            Stream.of(failure.getSuppressed()).forEach(suppressed -> stack.addSuppressed(stacksOf(suppressed, seen)));
+        }
+        return stack;
+    }
+
+    private static Set<Throwable> newSet() {
+        return Collections.newSetFromMap(new IdentityHashMap<>());
+    }
+}

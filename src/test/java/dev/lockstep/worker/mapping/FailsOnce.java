@@ -1,0 +1,44 @@
+package dev.lockstep.worker.mapping;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.lockstep.worker.spi.HandlerContext;
+import dev.lockstep.worker.spi.HandlerResult;
+import dev.lockstep.worker.spi.Message;
+import dev.lockstep.worker.spi.MessageHandler;
+import dev.lockstep.worker.spi.Mode;
+import dev.lockstep.worker.spi.QueueHandler;
+import dev.lockstep.worker.spi.Retry;
+import dev.lockstep.worker.spi.Subscribe;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.io.IOException;
+import org.slf4j.LoggerFactory;
+import org.slf4j.MDC;
+
+/** Logs a line in each attempt, and fails in the first: with a mapper's exception if the payload is a text. */
+public abstract class FailsOnce implements MessageHandler<Message> {
+    @Override
+    public HandlerResult onMessage(Message message, HandlerContext context) {
+        MDC.put("order", message.transactionId());
+        LoggerFactory.getLogger(FailsOnce.class).info("charging, attempt " + context.attempt());
+        if (context.attempt() > 1) {
+            return HandlerResult.completed();
+        }
+        try {
+            throw new IOException("the bank " + new ObjectMapper().readValue(message.payload(), Integer.class) + " is closed");
+        } catch (IOException e) {
+            throw new IllegalStateException("no payment", e);
+        }
+    }
+
+    @ApplicationScoped
+    @QueueHandler(queue = "fails-transactional", group = "g", subscription = Subscribe.ALL, concurrency = 1,
+        retry = @Retry(delayMillis = 1))
+    public static class Transactional extends FailsOnce {
+    }
+
+    @ApplicationScoped
+    @QueueHandler(queue = "fails-regular", group = "g", subscription = Subscribe.ALL, mode = Mode.REGULAR, concurrency = 1,
+        retry = @Retry(delayMillis = 1))
+    public static class Regular extends FailsOnce {
+    }
+}
