@@ -81,6 +81,9 @@ public class HeldMessages {
         }
         Supplier<Candidates> load = () -> partitions.lockById(Caller.DEFAULT_TENANT, List.of(request), List.of(partitionId));
         MessageSkipper.Skipped skipped = skipper.skip(load.get(), List.of(request), load);
+        if (skipped.candidates().isOfAnother(queue.name(), partitionId)) {
+            return Optional.of(Found.nothing(Recheck.ON_EVENT));
+        }
         if (skipped.moved()) {
             return Optional.of(Found.nothing(Recheck.NOW));
         }

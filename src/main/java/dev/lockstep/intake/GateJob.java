@@ -2,9 +2,6 @@ package dev.lockstep.intake;
 
 import dev.lockstep.append.FullQueues;
 import dev.lockstep.intake.GateRepository.Gates;
-import dev.lockstep.platform.configuration.InputLimits;
-import dev.lockstep.platform.configuration.Setting;
-import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.job.PeriodicJob;
@@ -26,7 +23,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 @ApplicationScoped
 public class GateJob implements PeriodicJob, Polled {
-    private static final long MAX_PAYLOAD_BYTES = 1024 * 1024;
     /** Counting many queues takes long. The pause until the next count is so many times as long. */
     private static final int PAUSES_IN_USE = 5;
     private static final int PAUSES_UNUSED = 100;
@@ -40,7 +36,7 @@ public class GateJob implements PeriodicJob, Polled {
     @Inject
     private IntakeJob intake;
     @Inject
-    private Settings settings;
+    private SqlLimits limits;
     @Inject
     private Transactions transactions;
 
@@ -69,12 +65,8 @@ public class GateJob implements PeriodicJob, Polled {
     @Override
     public void run(Run run) {
         if (!hasSetLimits) {
-            long bytes = Math.min(MAX_PAYLOAD_BYTES,
-                Math.min(settings.number(Setting.MAX_BODY_BYTES), settings.number(Setting.ENTRY_MAX_BYTES)));
-            hasSetLimits = transactions.call(() -> {
-                repository.setLimits(bytes, InputLimits.current());
-                return true;
-            });
+            limits.publish();
+            hasSetLimits = true;
         }
         Gates known = gates;
         if (System.nanoTime() - countedAt >= countNanos * (intake.isUsed() ? PAUSES_IN_USE : PAUSES_UNUSED)) {

@@ -21,6 +21,14 @@ public class GateRepository extends PipelineRepository {
     static final long STORAGE = 0;
 
     private static final String SET_LIMITS = "update lockstep.intake_limit set payload_bytes = ?, headers = ?, header_bytes = ? where id";
+    private static final String PUBLIC_RIGHTS = "select public_writes, public_consumes from lockstep.intake_limit where id";
+    /** An insert replaces the row, so two nodes must not both find it missing. */
+    private static final String TAKE_TURN = "select pg_advisory_xact_lock(hashtext('lockstep'), hashtext('intake_limit'))";
+    private static final String RESTORE_LIMITS = """
+        insert into lockstep.intake_limit (id, payload_bytes, headers, header_bytes, public_writes, public_consumes)
+        select true, ?::bigint, ?::bigint, ?::bigint, ?::boolean, ?::boolean
+        where not exists (select from lockstep.intake_limit where id)
+        on conflict (id) do nothing""";
     private static final String BOUNDS = "select id, name, max_backlog from lockstep.queue where tenant = ? and max_backlog > 0";
     private static final String REFUSED = "select queue_id from lockstep.intake_refusal";
     private static final String REFUSE = """
@@ -31,6 +39,25 @@ public class GateRepository extends PipelineRepository {
 
     /** The queues with a {@code maxBacklog}, and the rows that refuse pushes now. */
     record Gates(List<BacklogBound> bounds, List<Long> refused) {
+    }
+
+    /** Whether every database role may write to all queues, and consume them. */
+    record PublicRights(boolean writes, boolean consumes) {
+    }
+
+    /** Adds the statement that reads them. It finds nothing if the row of the limits is missing. */
+    Rows<PublicRights> readPublicRights(Pipeline pipeline) {
+        return pipeline.query(PUBLIC_RIGHTS, row -> new PublicRights(row.getBoolean("public_writes"), row.getBoolean("public_consumes")));
+    }
+
+    /** Returns whether the row was still missing. */
+    boolean restoreLimits(long payloadBytes, InputLimits limits, PublicRights rights) {
+        Pipeline pipeline = new Pipeline();
+        pipeline.query(TAKE_TURN, row -> true);
+        Rows<Void> inserted =
+            pipeline.update(RESTORE_LIMITS, payloadBytes, limits.headers(), limits.headerBytes(), rights.writes(), rights.consumes());
+        run(pipeline);
+        return inserted.count() > 0;
     }
 
     void setLimits(long payloadBytes, InputLimits limits) {

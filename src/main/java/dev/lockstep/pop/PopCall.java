@@ -1,5 +1,6 @@
 package dev.lockstep.pop;
 
+import dev.lockstep.claim.ClaimDecision.Candidates;
 import dev.lockstep.claim.Delivery;
 import dev.lockstep.claim.PopRequest;
 import dev.lockstep.claim.PopTarget;
@@ -47,6 +48,7 @@ public final class PopCall implements BatchedCall {
     private final UUID tenant;
     private final PopRequest request;
     private final Target target;
+    private Optional<String> queue = Optional.empty();
     private Set<Long> shared = Set.of();
     private List<Limits.Key> limits = List.of();
     private volatile @Nullable Delivery claimed;
@@ -96,6 +98,17 @@ public final class PopCall implements BatchedCall {
     PopCall sharing(Set<Long> ids) {
         shared = ids;
         return this;
+    }
+
+    /** Says which queue the pop reads, if it names one. */
+    PopCall reading(PopTarget read) {
+        queue = Optional.ofNullable(read.queue());
+        return this;
+    }
+
+    /** The ids without those that now belong to another queue than the pop's. */
+    List<Long> ownOf(List<Long> ids, Candidates found) {
+        return queue.map(name -> ids.stream().filter(id -> !found.isOfAnother(name, id)).toList()).orElse(ids);
     }
 
     /** Says which limits its claims will probably lock. */

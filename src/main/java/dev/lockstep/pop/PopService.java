@@ -119,8 +119,9 @@ public class PopService {
         List<Long> ids = calls.stream().flatMap(call -> call.partitionIds().stream()).distinct().toList();
         Supplier<Candidates> loaded = partitions.lockById(pipeline, tenant, requests, ids);
         return () -> {
-            Iterator<ClaimDecision> decided = skipper.skip(loaded.get(), requests, () -> partitions.lockById(tenant, requests, ids))
-                .candidates().decide(requests, calls.stream().map(PopCall::partitionIds).toList()).iterator();
+            Candidates found = skipper.skip(loaded.get(), requests, () -> partitions.lockById(tenant, requests, ids)).candidates();
+            Iterator<ClaimDecision> decided =
+                found.decide(requests, calls.stream().map(call -> call.ownOf(call.partitionIds(), found)).toList()).iterator();
             Map<PopCall, ClaimDecision> decisions = new LinkedHashMap<>();
             calls.forEach(call -> decisions.put(call, decided.next()));
             addMissing(decisions, requests, new HashSet<>(ids));
@@ -162,7 +163,8 @@ public class PopService {
             List<Long> fresh = added.values().stream().flatMap(List::stream).filter(locked::add).toList();
             if (!fresh.isEmpty()) {
                 Candidates candidates = lock(tenant, requests, fresh);
-                added.forEach((decision, more) -> decision.add(candidates, more));
+                decisions.forEach((call, decision) ->
+                    decision.add(candidates, call.ownOf(added.getOrDefault(decision, List.of()), candidates)));
             }
             added.forEach((decision, more) -> more.stream().filter(id -> !fresh.contains(id)).forEach(decision::leave));
             times = Math.min(2 * times, MAX_ADDED);

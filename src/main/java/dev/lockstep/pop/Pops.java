@@ -139,7 +139,7 @@ public class Pops {
         List<Long> next = selection.next(limit);
         while (!next.isEmpty()) {
             try {
-                delivery = claim(index, new PopCall(index.tenant(), request, next, selection::next));
+                delivery = claim(index, new PopCall(index.tenant(), request, next, selection::next).reading(index.target()));
             } finally {
                 selection.endAttempt();
             }
@@ -152,7 +152,7 @@ public class Pops {
 
     /** Claims from one partition, for a worker that has taken it out of the index. */
     public Delivery attempt(ReadinessIndex index, PopRequest request, long partitionId) {
-        return claim(index, new PopCall(index.tenant(), request, List.of(partitionId), limit -> List.of()));
+        return claim(index, new PopCall(index.tenant(), request, List.of(partitionId), limit -> List.of()).reading(index.target()));
     }
 
     private Delivery claim(ReadinessIndex index, PopCall call) {
@@ -244,7 +244,7 @@ public class Pops {
             candidates.addAll(index.deliverable(own.stream()));
         }
         return new StepPop(pop.target(), request, index, new PopCall(caller.tenant(), request, List.copyOf(candidates), limit -> List.of())
-            .sharing(index.shared(candidates)).under(index.limits(candidates)));
+            .reading(pop.target()).sharing(index.shared(candidates)).under(index.limits(candidates)));
     }
 
     /**

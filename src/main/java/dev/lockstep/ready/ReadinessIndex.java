@@ -72,7 +72,7 @@ public final class ReadinessIndex {
         return tenant;
     }
 
-    PopTarget target() {
+    public PopTarget target() {
         return target;
     }
 

@@ -371,7 +371,9 @@ public class ReadinessIndexes implements PeriodicJob {
         if (sections.isEmpty()) {
             return;
         }
-        List<Page> pages = transactions.call(() -> readiness.read(sections, PAGE / sections.size()));
+        List<Page> pages = transactions.call(() -> readiness.read(sections, PAGE / sections.size(), (place, tenant, queue) ->
+            readers.get(place).tenant().equals(tenant)
+                && !readers.get(place).refill().knowsOtherwise(sections.get(place).queueId(), queue)));
         for (int i = 0; i < pages.size(); i++) {
             ReadinessIndex index = readers.get(i);
             if (pages.get(i) != null) {

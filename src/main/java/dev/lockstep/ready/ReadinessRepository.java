@@ -71,6 +71,11 @@ public class ReadinessRepository extends PipelineRepository {
     record Found(long partitionId, Duration readyIn, Duration servedAgo, boolean shared, boolean isBlocking, long head) {
     }
 
+    /** Whether the queue of the section at a place is the one meant. After a restore, or if the tables were emptied, it may be another. */
+    interface Expectation {
+        boolean fits(int place, UUID tenant, String queue);
+    }
+
     private static final String QUEUES = """
         select q.id, q.name, q.priority, ? or g.queue_id is not null or ? and %s as registered, clock_timestamp() as now,
           g.conflation, g.message_filter is not null as filtered
@@ -86,7 +91,8 @@ public class ReadinessRepository extends PipelineRepository {
      */
     private static final String PARTITIONS = """
         select a.place, g.queue_id is not null or a.consumer_group = '%s' and %s as registered, clock_timestamp() as now,
-            statement_timestamp() as began, s.partitions, s.last_name, s.ids, s.waits, s.served, s.shared_id, s.blocking, s.heads
+            statement_timestamp() as began, s.partitions, s.last_name, s.ids, s.waits, s.served, s.shared_id, s.blocking, s.heads,
+            q.tenant, q.name as queue
         from unnest(?, ?, ?, ?) with ordinality as a (queue_id, consumer_group, from_name, most, place)
         cross join lateral (select * from lockstep.queue where id = a.queue_id offset 0) q
         left join lateral (select * from lockstep.consumer_group where queue_id = a.queue_id and name = a.consumer_group offset 0) g
@@ -152,14 +158,15 @@ public class ReadinessRepository extends PipelineRepository {
     }
 
     /** Reads at most so many partitions of each section. Returns a page for each, null if the queue is gone. */
-    List<Page> read(List<Section> sections, int limit) {
+    List<Page> read(List<Section> sections, int limit, Expectation expected) {
         Page[] pages = new Page[sections.size()];
         List<Instant> readAt = new ArrayList<>();
         select(PARTITIONS, row -> {
             int place = row.getInt("place") - 1;
             Instant began = readAt.isEmpty() ? Columns.instant(row, "began") : readAt.get(readAt.size() - 1);
-            pages[place] = page(row, Math.min(limit, sections.get(place).limit()), began);
-            readAt.add(pages[place].readAt());
+            Page page = page(row, Math.min(limit, sections.get(place).limit()), began);
+            pages[place] = expected.fits(place, Columns.uuid(row, "tenant"), row.getString("queue")) ? page : null;
+            readAt.add(page.readAt());
             return null;
         }, SqlArray.bigints(sections, Section::queueId), SqlArray.texts(sections, Section::group), SqlArray.texts(sections, Section::from),
             SqlArray.bigints(sections, section -> (long) section.limit()), limit);

@@ -82,6 +82,12 @@ public final class Refill {
         return queue == null ? null : queue.priority();
     }
 
+    /** Whether the id was listed with another name, so that it has been given out again. */
+    synchronized boolean knowsOtherwise(long queueId, String name) {
+        Queue queue = queues.get(queueId);
+        return queue != null && !queue.name().equals(name);
+    }
+
     /** An event named a queue that is not among the target's. It may be a new queue of a discovery's namespace. */
     synchronized void noteUnknownQueue(long queueId) {
         if (target.isDiscovery() && otherQueues.add(queueId)) {

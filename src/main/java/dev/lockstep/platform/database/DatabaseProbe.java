@@ -33,14 +33,16 @@ public class DatabaseProbe {
     private static final int STATEMENT_SECONDS = (int) ProbeQuery.MAX_WAIT.toSeconds();
     private static final String NO_ANSWER = "the database does not answer, or accepts no writes";
     private static final String HAS_SCHEMA = """
-        select exists (select from lockstep.flyway_schema_history where success and version = ?)
-           and not exists (select from unnest(?) as t (name) where to_regclass('lockstep.' || t.name) is null) as found""";
-    /** A session outlives its user, and has no privileges then. A missing table is for {@link #HAS_SCHEMA} to find. */
+        select (exists (select from lockstep.flyway_schema_history where success and version = e.version)
+                or not exists (select from lockstep.flyway_schema_history) and %s >= nullif(e.version, '')::int)
+           and not exists (select from unnest(e.tables) as t (name) where to_regclass('lockstep.' || t.name) is null) as found
+        from (select ?::text, ?::text[]) as e (version, tables)""".formatted(EmptiedHistory.NOTED_VERSION);
+    /** A session outlives its user, and has no privileges then. Other missing tables are for {@link #HAS_SCHEMA} to find. */
     private static final String MAY_WRITE = """
-        select current_setting('transaction_read_only')::boolean as read_only, exists (
-            select from pg_class c join pg_namespace n on n.oid = c.relnamespace
-            where n.nspname = ? and c.relname = 'message'
-              and not (has_schema_privilege(n.oid, 'usage') and has_table_privilege(c.oid, 'insert'))) as is_denied""";
+        select current_setting('transaction_read_only')::boolean as read_only, count(*) = 0 as is_missing,
+            bool_or(not (has_schema_privilege(n.oid, 'usage') and has_table_privilege(c.oid, 'insert'))) as is_denied
+        from pg_class c join pg_namespace n on n.oid = c.relnamespace
+        where n.nspname = ? and c.relname = 'message'""";
 
     private final AtomicReference<String> loggedFault = new AtomicReference<>();
     private final ProbeQuery<Boolean> writable = newQuery(this::requireWrites, true);
@@ -172,6 +174,8 @@ public class DatabaseProbe {
                 row.next();
                 if (row.getBoolean("read_only")) {
                     fault = new SQLException("the database is read-only", "25006");
+                } else if (row.getBoolean("is_missing")) {
+                    fault = new SQLException("Lockstep's tables are missing: restore them, or create them with lockstep migrate", "42000");
                 } else if (row.getBoolean("is_denied")) {
                     fault = new SQLException("the database user was dropped, or lacks its privileges on Lockstep's tables", "42000");
                 } else {

@@ -26,6 +26,9 @@ final class SchemaCheck {
             throw unmigrated("has no tables");
         }
         requireRights(List.of());
+        if (new EmptiedHistory(database, schema).isFound()) {
+            throw unmigrated("has an empty table flyway_schema_history");
+        }
         SchemaState state = SchemaState.read(database, schema, flyway);
         if (!state.pending().isEmpty()) {
             throw unmigrated("has the schema of an older release (version " + state.version() + ")");

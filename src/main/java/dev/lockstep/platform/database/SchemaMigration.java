@@ -119,6 +119,8 @@ final class SchemaMigration {
 
     private String migrate(Consumer<Flyway> preparation) {
         CitusFunctions.send(database, schema);
+        EmptiedHistory emptied = new EmptiedHistory(database, schema);
+        emptied.restore(flyway);
         preparation.accept(flyway);
         owner.takeOver(flyway);
         boolean hasMigrated = scripts.run() > 0;
@@ -128,6 +130,7 @@ final class SchemaMigration {
             owner.takeOver(flyway);
             LOG.log(System.Logger.Level.INFO, "Migrated the schema to version {0}", version);
         }
+        emptied.note(Integer.parseInt(version));
         OwnObjects own = new OwnObjects(MigrationScript.of(history.applied()));
         SequenceCheck.run(database, schema, own);
         FunctionRights.revokeFromPublic(database, schema, own, warning -> LOG.log(System.Logger.Level.WARNING, warning));

@@ -80,6 +80,10 @@ public final class SeparateMigration {
     }
 
     private Finding checkCell(Schema cell) {
+        if (withDatabase(cell, flyway -> new EmptiedHistory(database, cell).isFound())) {
+            output.accept("-- The table flyway_schema_history of the cell " + cell.name() + " is empty. Restore it with lockstep migrate.");
+            return Finding.PENDING;
+        }
         SchemaState state = stateOf(cell);
         List<DeferredIndexes.Index> indexes =
             withDatabase(cell, flyway -> MigrationSession.call(database, session -> DeferredIndexes.missing(session, cell)));

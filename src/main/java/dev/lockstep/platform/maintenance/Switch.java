@@ -55,6 +55,11 @@ public enum Switch {
         return whenOff;
     }
 
+    /** Whether it says that nodes of an older format may be running. */
+    boolean isOfOlderNodes() {
+        return compareTo(OLDER_NODES) >= 0;
+    }
+
     static Map<Switch, Boolean> defaults() {
         Map<Switch, Boolean> positions = new EnumMap<>(Switch.class);
         for (Switch one : values()) {

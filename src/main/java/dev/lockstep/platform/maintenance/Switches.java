@@ -2,6 +2,7 @@ package dev.lockstep.platform.maintenance;
 
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Transactions;
+import dev.lockstep.platform.error.FailureLog;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.job.PollJob;
 import dev.lockstep.platform.job.Polled;
@@ -28,12 +29,38 @@ public class Switches implements Polled {
     private PollJob poll;
     @Inject
     private Event<Change> changes;
+    private final FailureLog failures = new FailureLog(LOG, "missing rows could not be restored");
     private volatile Map<Switch, Boolean> known = Switch.defaults();
 
     @Override
     public Runnable read(Pipeline pipeline) {
         Supplier<Map<Switch, Boolean>> stored = repository.read(pipeline);
-        return () -> adopt(stored.get());
+        return () -> {
+            Map<Switch, Boolean> found = stored.get();
+            Map<Switch, Boolean> all = withoutRows();
+            all.putAll(found);
+            adopt(all);
+            if (found.size() < all.size()) {
+                tryToRestore();
+            }
+        };
+    }
+
+    /** The positions if somebody has emptied the table: those of a new installation, but older nodes may still be running. */
+    private Map<Switch, Boolean> withoutRows() {
+        Map<Switch, Boolean> positions = Switch.defaults();
+        positions.replaceAll((which, byDefault) -> which.isOfOlderNodes() ? isOn(which) : byDefault);
+        return positions;
+    }
+
+    private void tryToRestore() {
+        try {
+            if (transactions.call(() -> repository.restore(withoutRows()))) {
+                LOG.log(System.Logger.Level.WARNING, "Rows of the table system_switch were missing, and are restored with their defaults");
+            }
+        } catch (RuntimeException e) {
+            failures.add("system_switch", e);
+        }
     }
 
     public boolean isOn(Switch which) {
@@ -56,6 +83,7 @@ public class Switches implements Polled {
     /** Sets switches for all servers. This one obeys before the method returns. */
     public Map<Switch, Boolean> set(Map<Switch, Boolean> asked) {
         transactions.call(() -> {
+            repository.restore(withoutRows());
             repository.write(asked);
             return null;
         });

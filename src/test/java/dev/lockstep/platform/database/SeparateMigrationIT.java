@@ -133,6 +133,41 @@ class SeparateMigrationIT {
     }
 
     @Test
+    void restoresAHistoryThatWasEmptied() {
+        String entries = "select concat_ws(' ', version, description, type, script, checksum, success) from lockstep.flyway_schema_history"
+            + " where version is not null order by installed_rank";
+        command.migrate(List.of(roles.node()));
+        List<String> before = database.texts(entries);
+        database.execute("truncate lockstep.flyway_schema_history");
+        assertRefused(this::startNode, "has an empty table flyway_schema_history", "lockstep migrate");
+        assertEquals(Finding.PENDING, command.check());
+        assertFalse(output.toString().contains("create table"), output::toString);
+
+        Stream.generate(() -> CompletableFuture.runAsync(() -> command.migrate(List.of()), task -> new Thread(task).start()))
+            .limit(2).toList().forEach(CompletableFuture::join);
+
+        assertEquals(before, database.texts(entries));
+        startNode();
+    }
+
+    @Test
+    void guessesNoVersionForAHistoryThatWasEmptied() {
+        command.migrate(List.of());
+        database.execute("""
+            delete from lockstep.flyway_schema_history;
+            comment on table lockstep.flyway_schema_history is 'Lockstep has version 1000 of its schema.'""");
+        assertRefused(() -> command.migrate(List.of()), "newer than this server");
+        database.execute("comment on table lockstep.flyway_schema_history is null");
+
+        assertRefused(() -> command.migrate(List.of()), "is empty", "drop schema \"lockstep\" cascade");
+
+        assertEquals(0, database.number("select count(*) from lockstep.flyway_schema_history"));
+        database.execute("drop schema \"lockstep\" cascade");
+        command(database, Map.of()).migrate(List.of(roles.node()));
+        startNode();
+    }
+
+    @Test
     void importsFormat1EvenIntoItsOwnSchema() {
         ReleasedData.load(1, database);
         long messages = database.number("select count(*) from public.message");
