@@ -1,5 +1,6 @@
 // The HTTP API: the token, the server's clock, and errors that say what they are.
 import { parse, stringify } from './json-text.js'
+import { adviceFor } from './proxy.js'
 
 /** Where the server is, also behind a proxy that adds a prefix. */
 const BASE = new URL('../', import.meta.url)
@@ -63,6 +64,8 @@ export async function call(method, where, body, signal, fileType) {
     if (response.ok) throw new ApiError('the response is not JSON', response.status)
   }
   if (!response.ok) {
+    const advice = adviceFor(response.status, json, BASE)
+    if (advice) throw Object.assign(new ApiError(advice, response.status, json?.code), { isSetup: true })
     throw new ApiError(json?.error ?? `status ${response.status}`, response.status, json?.code, Number(response.headers.get('Retry-After')) || null)
   }
   return json

@@ -31,7 +31,7 @@ const THEMES = ['auto', 'light', 'dark']
 
 const state = {
   me: null, attention: null, data: null, shown: null, error: null, problem: null, login: false, menu: false,
-  live: true, answeredAt: null, theme: localStorage.getItem('lockstep.theme') ?? 'auto'
+  refusal: null, live: true, answeredAt: null, theme: localStorage.getItem('lockstep.theme') ?? 'auto'
 }
 let turn = 0
 let timer = null
@@ -73,7 +73,7 @@ async function load() {
     if (e.status === undefined) console.error(e)
     if (e.status === 401) Object.assign(state, { login: true, rights: e.rights, me: null, data: null, shown: null })
     else if (e.status === 0 || e.status === 429 || e.status >= 500) state.problem = e.message
-    else Object.assign(state, { error: { place, message: e.message, status: e.status }, problem: null })
+    else Object.assign(state, { error: { place, message: e.message, status: e.status, isSetup: e.isSetup }, problem: null })
     wait = Math.max(INTERVAL, (e.retryAfter ?? 0) * 1000)
     draw()
   }
@@ -109,6 +109,7 @@ function draw() {
     </header>
     <main id="main" class=${state.problem ? 'old' : ''}>
       ${state.problem ? html`<p class="band bad" role="alert">${mark('urgent')}<span>No data since ${state.answeredAt ? time(state.answeredAt) : 'the start'}: ${state.problem}. Retrying automatically.</span></p>` : nothing}
+      ${state.refusal && !state.error?.isSetup ? html`<p class="band bad setup" role="alert">${mark('urgent')}<span>${state.refusal}</span></p>` : nothing}
       ${cellBand(state.me?.cells)}
       ${state.login ? login() : content(path.join('/'))}
     </main>`, document.getElementById('app'))
@@ -116,7 +117,8 @@ function draw() {
 
 function content(place) {
   if (state.error?.place === place) {
-    const { status, message } = state.error
+    const { status, message, isSetup } = state.error
+    if (isSetup) return html`<h1 tabindex="-1" class="alone">The console cannot use the server</h1><p class="band bad setup" role="alert">${mark('urgent')}<span>${message}</span></p>`
     return html`<h1 tabindex="-1" class="alone">${status === 404 ? 'Not found' : status === 403 ? 'Permission denied' : 'Request failed'}</h1>
       ${empty(message, html`${status === 404 ? 'It was deleted, or retention removed it. ' : ''}<a href="#/">Back to the overview</a>, or press <kbd>/</kbd> to search.`)}`
   }
@@ -143,6 +145,16 @@ function logout() {
   token.set(null)
   Object.assign(state, { me: null, attention: null, data: null, shown: null })
   refresh()
+}
+
+/** Over plain HTTP, a browser names its page only in requests other than GET. So a refusal would not show before the first action. */
+async function tryAction() {
+  try {
+    await call('OPTIONS', 'api/v1/me')
+  } catch (e) {
+    if (e.code === 'cross_site') state.refusal = e.message
+    draw()
+  }
 }
 
 /** Stops refreshing the figures, or starts it again. */
@@ -204,4 +216,6 @@ addEventListener('refresh', load)
 addEventListener('redraw', draw)
 document.addEventListener('visibilitychange', () => document.hidden ? clearTimeout(timer) : load())
 draw()
+document.getElementById('not-started')?.remove()
 load()
+if (!isSecureContext) tryAction()

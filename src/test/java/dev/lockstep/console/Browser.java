@@ -1,5 +1,7 @@
 package dev.lockstep.console;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -23,6 +25,8 @@ import org.openqa.selenium.chrome.ChromeOptions;
 
 /** The machine's Chromium, which shows the console of the test server. */
 public final class Browser implements AutoCloseable {
+    /** A name of this machine that only this browser knows. */
+    static final String OTHER_NAME = "queue.test";
     private static final int PHONE = 360;
     private static final Duration LIMIT = Duration.ofSeconds(60);
     /** Otherwise each page that is opened starts a process, which doubles its cost. Chromium ignores features that it does not know. */
@@ -65,6 +69,7 @@ public final class Browser implements AutoCloseable {
         // root may not use the sandbox, and containers have little shared memory
         options.addArguments("--headless=new", "--no-sandbox", "--disable-dev-shm-usage", "--disable-gpu");
         options.addArguments(FEW_PROCESSES);
+        options.addArguments("--host-resolver-rules=MAP " + OTHER_NAME + " 127.0.0.1");
         ChromeDriverService service = new ChromeDriverService.Builder()
             .usingDriverExecutable(driver().orElseThrow(() -> new IllegalStateException("there is no chromedriver on the PATH")).toFile()).build();
         return new Browser(new ChromeDriver(service, options), "http://localhost:" + port + "/");
@@ -72,9 +77,14 @@ public final class Browser implements AutoCloseable {
 
     /** Opens a page, such as {@code #/queues}, and waits for its data. */
     public void open(String page) {
-        leave();
-        driver.get(address + page);
+        visit(address + page);
         awaitPage();
+    }
+
+    /** Opens a whole address. */
+    void visit(String url) {
+        leave();
+        driver.get(url);
     }
 
     /** Before a test deletes what the page shows: the browser would complain about its next refresh. */
@@ -210,6 +220,18 @@ public final class Browser implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Checks the page in both themes and on a phone, and saves its pictures. */
+    void look(String name) {
+        picture(name + "-light");
+        assertEquals(List.of(), accessibilityFaults(), name);
+        wide("dark");
+        picture(name + "-dark");
+        phone("dark");
+        picture(name + "-phone");
+        assertEquals(0, overflow(), name);
+        wide("light");
     }
 
     private static String resource(String name) {

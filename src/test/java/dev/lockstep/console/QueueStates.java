@@ -80,17 +80,6 @@ interface QueueStates {
         browser().awaitText("#results", result);
     }
 
-    private void look(String name) {
-        browser().picture(name + "-light");
-        assertEquals(List.of(), browser().accessibilityFaults(), name);
-        browser().wide("dark");
-        browser().picture(name + "-dark");
-        browser().phone("dark");
-        browser().picture(name + "-phone");
-        assertEquals(0, browser().overflow(), name);
-        browser().wide("light");
-    }
-
     @ParameterizedTest
     @CsvSource({"all, 2 8 1 1 1, job-4 job-5 job-6 job-7 job-8 job-9 job-10 job-11, job-3, job-1, job-2",
         "north, 2 2 1 1 1, job-8 job-10, job-6, job-2, job-4"})
@@ -105,7 +94,7 @@ interface QueueStates {
         choose("retrying", retrying);
         assertEquals("1 <b>timeout</b> after 30 s", texts(".jobs :is([data-label=Attempts], .error)"));
         assertTrue(texts(".jobs [data-label='Next attempt']").matches("in (9|10|11) min"));
-        look("retrying-" + group);
+        browser().look("retrying-" + group);
         act("Retry now…", "Retry now", "back-off has ended");
         awaitTexts(".jobs [data-label='Next attempt']", "due");
         choose("running", running);
@@ -138,7 +127,7 @@ interface QueueStates {
 
         browser().open("#/queues/" + jobs.queue() + "?group=g&state=retrying");
         awaitTexts(".jobs tbody th > .code:first-child", "export-1");
-        look("cancel-in-list");
+        browser().look("cancel-in-list");
         act("Cancel…", "Cancel the message", "Cancelled.");
         browser().awaitText(".of-state", "No message is retrying");
 
@@ -155,7 +144,7 @@ interface QueueStates {
         browser().press("Cancel the message");
         browser().awaitText(".events", "g does not receive it: it was cancelled");
         assertEquals("cancelled Push again…", texts(".heading > .state, .heading .actions"));
-        look("cancelled-message");
+        browser().look("cancelled-message");
 
         assertEquals(List.of("export-3"), jobs.rest("g", ""));
         assertEquals("delayed", jobs.state("export-3"));
@@ -178,11 +167,11 @@ interface QueueStates {
             browser().awaitText(".events", "north does not receive it: the filter does not match");
             browser().awaitText(".events", "all gets it after m0");
         }
-        look("excluded-message");
+        browser().look("excluded-message");
         browser().open("#/partitions/" + partition);
         assertEquals("8 waiting · 1 retrying 2 waiting · 2 running", texts(".positions .bar > .soft"));
         assertEquals(List.of(4, 2), Stream.of("excluded", "leased").map(kind -> browser().all(".lane ." + kind).size()).toList());
-        look("filtered-partition");
+        browser().look("filtered-partition");
         browser().open("#/queues/" + queue + "?group=north");
         assertEquals("0 2 2 0 0", texts(".states b"));
         choose("running", "m2 m4");
@@ -203,7 +192,7 @@ interface QueueStates {
         browser().awaitText(".field:has(#field-headers) + .remark", "are not JSON");
         Map.of("headers", "{\"region\": \"north\"}", "priority", "8", "delayMs", "90")
             .forEach((field, value) -> browser().fill("field-" + field, value));
-        look("push");
+        browser().look("push");
         browser().press("Push");
         awaitTexts(".states b", "1 0 0 0 0");
         JsonNode message = Http.ofTestServer().get("/api/v1/resources/queues/" + queue + "/delayed").json().at("/messages/0");

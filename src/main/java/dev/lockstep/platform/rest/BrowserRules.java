@@ -23,8 +23,10 @@ import java.util.regex.Pattern;
  * @param hosts names of this server; empty if none are configured
  * @param local whether only programs of this machine can reach the server
  * @param guarded whether calls need tokens, which a foreign page does not have
+ * @param log gets the refusals that a proxy may have caused
  */
-record BrowserRules(List<String> origins, List<String> hosts, boolean local, boolean guarded) {
+record BrowserRules(List<String> origins, List<String> hosts, boolean local, boolean guarded, RefusalLog log) {
+    private static final System.Logger LOG = System.getLogger(BrowserRules.class.getName());
     private static final String HEALTH = "/health";
     private static final Pattern ADDRESS = Pattern.compile("[\\d.]+|\\[.*]");
     /** Names that nobody can register, so no foreign page can have them. */
@@ -33,7 +35,8 @@ record BrowserRules(List<String> origins, List<String> hosts, boolean local, boo
 
     static BrowserRules of(Settings settings) {
         return new BrowserRules(list(settings.text(Setting.ALLOWED_ORIGINS)), list(settings.text(Setting.ALLOWED_HOSTS)),
-            RestStart.isLoopback(settings.text(Setting.BIND_ADDRESS)), settings.flag(Setting.JWT_ENABLED));
+            RestStart.isLoopback(settings.text(Setting.BIND_ADDRESS)), settings.flag(Setting.JWT_ENABLED),
+            new RefusalLog(line -> LOG.log(System.Logger.Level.WARNING, line)));
     }
 
     private static List<String> list(String text) {
@@ -51,14 +54,19 @@ record BrowserRules(List<String> origins, List<String> hosts, boolean local, boo
         String origin = request.getHeader("Origin");
         boolean allowed = origin != null && origins.contains(origin.toLowerCase(Locale.ROOT));
         boolean suspicious = site == null && !allowed && (origin != null || isBrowser(request) || isBrowserInDisguise(request));
-        if (host != null && !isKnown(nameOf(host), suspicious) && !request.getRequestURI().equals(request.getContextPath() + HEALTH)) {
+        if (host != null && !isKnown(nameOf(host), suspicious) && !request.getRequestURI().equals(request.getContextPath() + HEALTH)
+            && !ConsoleServlet.serves(request)) {
+            log.unknownHost(nameOf(host));
             throw new Refusal(ErrorCode.UNKNOWN_HOST, "this server does not answer to the host name " + nameOf(host)
                 + "; LOCKSTEP_ALLOWED_HOSTS lists its names");
         }
         if (allowed) {
             return allow(origin, request, response);
         }
-        if (!isOwnPage(request, host, site, origin)) {
+        if (!isOwnPage(request, host, site, origin) && !ConsoleServlet.serves(request)) {
+            if (site == null && origin != null && host != null) {
+                log.otherOrigin(origin, host);
+            }
             throw new Refusal(ErrorCode.CROSS_SITE, "a web page of another site may not call this server; LOCKSTEP_ALLOWED_ORIGINS lists those that may");
         }
         return true;
@@ -82,7 +90,10 @@ record BrowserRules(List<String> origins, List<String> hosts, boolean local, boo
     }
 
     private static boolean isBrowser(HttpServletRequest request) {
-        String agent = request.getHeader(HttpHeaders.USER_AGENT);
+        return isBrowser(request.getHeader(HttpHeaders.USER_AGENT));
+    }
+
+    static boolean isBrowser(String agent) {
         return agent != null && agent.startsWith("Mozilla/");
     }
 
@@ -94,7 +105,7 @@ record BrowserRules(List<String> origins, List<String> hosts, boolean local, boo
         return request.getHeader(HttpHeaders.ACCEPT_LANGUAGE) != null && request.getHeader("Sec-Fetch-Mode") == null;
     }
 
-    private static boolean isOwnPage(HttpServletRequest request, String host, String site, String origin) {
+    private boolean isOwnPage(HttpServletRequest request, String host, String site, String origin) {
         if (site != null) {
             return site.equals("same-origin") || site.equals("none") || isLinkToPage(request);
         }
@@ -102,7 +113,11 @@ record BrowserRules(List<String> origins, List<String> hosts, boolean local, boo
             return isOf(host, origin);
         }
         // older browsers, and all of them over plain HTTP: of the GET requests only pops change something
-        return !request.getRequestURI().contains("/pop") || !isBrowser(request) || isOf(host, request.getHeader("Referer"));
+        if (!request.getRequestURI().contains("/pop") || !isBrowser(request)) {
+            return true;
+        }
+        String referer = request.getHeader("Referer");
+        return isOf(host, referer) || referer != null && origins.stream().anyMatch(page -> referer.startsWith(page + "/"));
     }
 
     /** Whether the call only opens a page, because somebody has followed a link. The API has no pages, and the console's have no data. */
@@ -119,7 +134,12 @@ record BrowserRules(List<String> origins, List<String> hosts, boolean local, boo
         }
         int start = address.indexOf("://") + 3;
         int end = address.indexOf('/', start);
-        return start > 2 && host.equalsIgnoreCase(address.substring(start, end < 0 ? address.length() : end));
+        if (start < 3) {
+            return false;
+        }
+        String authority = address.substring(start, end < 0 ? address.length() : end);
+        // browsers leave the default port out, but a proxy may add it
+        return host.equalsIgnoreCase(authority) || host.equalsIgnoreCase(authority + (address.startsWith("https:") ? ":443" : ":80"));
     }
 
     private static boolean allow(String origin, HttpServletRequest request, HttpServletResponse response) {

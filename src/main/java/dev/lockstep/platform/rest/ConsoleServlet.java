@@ -26,19 +26,43 @@ import java.util.zip.GZIPOutputStream;
 public class ConsoleServlet extends HttpServlet {
     private static final long serialVersionUID = 1;
     private static final String PAGE = "/index.html";
-    private static final Pattern FILE = Pattern.compile("(/[a-z-]+)+\\.(html|js|css|svg)");
+    private static final Pattern FILE = Pattern.compile("(?:/[a-z-]++)++\\.(html|js|css|svg)");
     private static final Map<String, String> TYPES = Map.of("html", "text/html", "js", "text/javascript", "css", "text/css", "svg", "image/svg+xml");
 
     /** Whether a browser opens the address of the server. Other clients get what the API says about {@code /}. */
     static boolean isOpenedBy(HttpServletRequest request) {
         String accept = request.getHeader(HttpHeaders.ACCEPT);
-        return accept != null && accept.contains(MediaType.TEXT_HTML) && request.getRequestURI().equals(request.getContextPath() + "/")
-            && (request.getMethod().equals(HttpMethod.GET) || request.getMethod().equals(HttpMethod.HEAD));
+        return accept != null && accept.contains(MediaType.TEXT_HTML) && reads(request)
+            && (request.getRequestURI().equals(request.getContextPath() + "/") || lacksSlash(request));
     }
 
-    /** Responds with the page. */
+    private static boolean lacksSlash(HttpServletRequest request) {
+        return request.getRequestURI().equals(request.getContextPath());
+    }
+
+    /** Whether the request reads the page or one of its files. Everybody may, so that the page can say why the API refuses it. */
+    static boolean serves(HttpServletRequest request) {
+        String folder = request.getContextPath() + "/ui";
+        String path = request.getRequestURI();
+        return isOpenedBy(request) || reads(request) && path.startsWith(folder)
+            && FILE.matcher(path.substring(folder.length())).matches();
+    }
+
+    private static boolean reads(HttpServletRequest request) {
+        return request.getMethod().equals(HttpMethod.GET) || request.getMethod().equals(HttpMethod.HEAD);
+    }
+
+    /** Responds with the page, at an address that ends with a slash: it finds its files by relative paths. */
     static void open(HttpServletRequest request, HttpServletResponse response) throws ServletException, IOException {
-        request.getRequestDispatcher("/ui" + PAGE).forward(request, response);
+        if (lacksSlash(request)) {
+            // relative, because a proxy may have changed the scheme, the host and the start of the path
+            String root = request.getContextPath();
+            String query = request.getQueryString();
+            response.setStatus(HttpServletResponse.SC_FOUND);
+            response.setHeader(HttpHeaders.LOCATION, "." + root.substring(Math.max(0, root.lastIndexOf('/'))) + "/" + (query == null ? "" : "?" + query));
+        } else {
+            request.getRequestDispatcher("/ui" + PAGE).forward(request, response);
+        }
     }
 
     @Override

@@ -11,14 +11,18 @@ import jakarta.ws.rs.core.Response;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ErrorResponse(String error, String code, String path) {
     static final int RETRY_AFTER_SECONDS = 1;
+    private static final String WHERE_THE_CONSOLE_IS = ". The console is at the root of Lockstep. A proxy must strip its prefix, unless that is"
+        + " LOCKSTEP_CONTEXT_ROOT. In nginx, end both location and proxy_pass with a slash: location /lockstep/ { proxy_pass http://127.0.0.1:6632/; }";
 
     public static Response of(ErrorCode code, String message) {
         return response(code, new ErrorResponse(message, code.wireName(), null));
     }
 
-    static Response ofRoute(String path) {
+    /** @param seeksConsole whether a person may have opened the path to see the console */
+    static Response ofRoute(String path, boolean seeksConsole) {
         ErrorCode code = ErrorCode.NO_SUCH_ROUTE;
-        return response(code, new ErrorResponse("no such route: " + path, code.wireName(), path));
+        String advice = seeksConsole ? WHERE_THE_CONSOLE_IS : "";
+        return response(code, new ErrorResponse("no such route: " + path + advice, code.wireName(), path));
     }
 
     /** A response with the code's status, and with {@code Retry-After} if a repetition may succeed. */

@@ -32,6 +32,8 @@ public class FailureMapper implements ExceptionMapper<Throwable> {
 
     @Context
     private UriInfo uri;
+    @Context
+    private HttpHeaders headers;
 
     @Override
     public Response toResponse(Throwable thrown) {
@@ -44,7 +46,8 @@ public class FailureMapper implements ExceptionMapper<Throwable> {
             return ErrorResponse.of(refusal.code(), refusal.getMessage());
         }
         if (reason instanceof NotFoundException) {
-            return ErrorResponse.ofRoute(uri.getRequestUri().getRawPath());
+            String path = uri.getRequestUri().getRawPath();
+            return ErrorResponse.ofRoute(path, !path.contains("/api/") && BrowserRules.isBrowser(headers.getHeaderString(HttpHeaders.USER_AGENT)));
         }
         if (reason instanceof WebApplicationException web && web.getResponse().getStatus() < 500) {
             return web.getResponse().hasEntity() ? web.getResponse() : ofServer(web);

@@ -101,6 +101,31 @@ class BrowserRulesTest {
             "Sec-Fetch-Mode", "navigate", "Sec-Fetch-Dest", "document"));
     }
 
+    /** A proxy has replaced the header Host. */
+    @ParameterizedTest
+    @CsvSource({"GET,/,", "GET,/ui/app.js,", "HEAD,/ui/lib/lit-html.js,", "POST,/ui/app.js,refused", "POST,/,refused", "GET,/api/v1/me,refused",
+        "GET,/ui/../api/v1/pop/queue/app.js,refused", "GET,/ui/%2e%2e/api/v1/pop/queue/app.js,refused", "GET,/api/v1/pop/queue/ui/app.js,refused"})
+    void onlyTheFilesOfTheConsoleAreOpenToEveryPageAndName(String method, String path, String refused) {
+        assertEquals(refused == null ? null : ErrorCode.CROSS_SITE,
+            refusal(LOCAL, method, path, "Host", "127.0.0.1:6632", "Origin", "http://queue.example", "Accept", "text/html"));
+        assertEquals(refused == null ? null : ErrorCode.UNKNOWN_HOST, refusal(LOCAL, method, path, "Host", "lockstep", "Accept", "text/html"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"queue:80,http://queue,", "queue:443,https://queue,", "queue:443,http://queue,CROSS_SITE", "queue:80,https://queue,CROSS_SITE",
+        "queue,http://queue:8080,CROSS_SITE", "queue:80,http://queue:8080,CROSS_SITE"})
+    void aProxyMayAddTheDefaultPortButNotDropAnother(String host, String origin, ErrorCode refused) {
+        assertEquals(refused, refusal(OPEN, "POST", "/api/v1/push", "Host", host, "Origin", origin, "User-Agent", BROWSER));
+    }
+
+    /** The console reads a queue whose name looks like a pop, and a proxy has replaced the header Host. */
+    @ParameterizedTest
+    @CsvSource({"http://queue.example/lockstep/,", "http://queue.example.org/,CROSS_SITE", "http://queue.example:8080/,CROSS_SITE", ",CROSS_SITE"})
+    void anAllowedPageIsAlsoToldByItsReferer(String referer, ErrorCode refused) {
+        assertEquals(refused, refusal(rules(Map.of("lockstep.allowed-origins", "http://queue.example")), "GET", "/api/v1/resources/queues/popular",
+            "Host", "127.0.0.1:6632", "User-Agent", BROWSER, "Referer", referer));
+    }
+
     @Test
     void admitsAnAllowedPageOverPlainHttpByAnyName() {
         BrowserRules shop = rules(Map.of("lockstep.allowed-origins", "http://shop.example"));
