@@ -1,6 +1,7 @@
 // One queue: its messages by state, who reads it, where it waits, what is in it, how it is set up.
 import { ask } from './actions.js'
 import { encode, now, path } from './api.js'
+import { cancelJobs, cancellation, isCancelling } from './cancel-jobs.js'
 import { consumers } from './consumers.js'
 import { age, byName, capped, compact, count, duration, group, moment, number } from './format.js'
 import { loadHistory, rangedChart } from './history.js'
@@ -146,14 +147,17 @@ export function view(data, { path: [, name], query, me }) {
   const isWork = data.kind.ordered === false
   const items = verdict.items.filter(item => ATTENTION.includes(item.kind))
   const tab = TABS[query.tab] ? query.tab : 'partitions'
+  const isPaused = pauses.some(one => !one.consumerGroup && one.partition == null)
   const start = new Date(capturedAt).getTime() - 30 * 60_000
   return html`${heading(named(name), {
     above: html`<a href=${to(['queues'])}>Queues</a>`, beside: html`${figures ? badge(figures.state) : nothing}${kindOf(data.kind)}`,
-    actions: html`${me.mayOperate ? html`<button @click=${() => push(name, isWork)}>Push a message…</button>${pauses.some(one => !one.consumerGroup && one.partition == null) ? nothing : html`<button @click=${() => pause({ queue: name }, chosenGroup(counts).waiting)}>${icon('pause')}Pause the queue…</button>`}` : nothing}
-      ${me.mayAdminister ? html`<button class="danger-text" @click=${() => purge(name)}>Purge…</button>
+    actions: html`${me.mayOperate ? html`<button @click=${() => push(name, isWork)}>Push a message…</button>${isPaused ? nothing : html`<button @click=${() => pause({ queue: name }, chosenGroup(counts).waiting)}>${icon('pause')}Pause the queue…</button>`}` : nothing}
+      ${me.mayAdminister ? html`<button class="danger-text" ?disabled=${isCancelling(name)} @click=${() => cancelJobs(name, isPaused)}>Cancel jobs…</button>
+        <button class="danger-text" @click=${() => purge(name)}>Purge…</button>
         <button class="danger-text" @click=${() => remove(name)}>Delete…</button>` : nothing}`
   })}
     ${paused(pauses, me)}
+    ${cancellation(name)}
     ${items.length ? attention(items, verdict.capturedAt) : nothing}
     ${byState(data.states, { query, me }, data.workers.workers, isWork)}
     ${section('Groups', counts.unread ? unread(name, data.kind) : groups(name, data, me))}

@@ -28,7 +28,7 @@ interface ConsoleOfReaders {
         TestCaller admin = TestCaller.with(server().http(), Map.of("role", "admin"));
         String partition = fill(admin);
         try (Browser browser = Browser.start(server().httpPort())) {
-            assertTrue(buttons(browser, "admin", partition).containsAll(List.of("Pause the queue…", "Skip the message…", "Replay…", "Fire now…", "Record steps…", "Delete…")));
+            assertTrue(buttons(browser, "admin", partition).containsAll(List.of("Pause the queue…", "Skip the message…", "Replay…", "Fire now…", "Record steps…", "Cancel jobs…", "Delete…")));
             assertTrue(commands(browser).contains("Pause a queue"));
         }
         try (Browser browser = Browser.start(server().httpPort())) {
