@@ -6,6 +6,7 @@ import dev.lockstep.message.FastAppendRepository;
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.database.AfterRelease;
+import dev.lockstep.platform.database.CalledOnce;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Planner;
 import dev.lockstep.platform.maintenance.Switch;
@@ -122,7 +123,7 @@ public class DetourSending implements Detours {
 
         boolean takesDetour(Pipeline pipeline, String queue, Set<String> direct) {
             if (joined.isEmpty()) {
-                transaction.registerInterposedSynchronization(this);
+                transaction.registerInterposedSynchronization(new CalledOnce(this));
             }
             if (joined.add(queue) && (meetsCrowd(queue) || mover.isBusy(queue)) && !direct.contains(queue)) {
                 versionForDetour(pipeline, queue).ifPresentOrElse(version -> detours.put(queue, version), () -> stayBehind(queue));

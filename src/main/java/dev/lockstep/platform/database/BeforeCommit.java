@@ -28,7 +28,7 @@ public class BeforeCommit {
     /** Runs the action just before the commit, after everything that is registered already. Its failure rolls back. */
     public void run(Runnable action) {
         Runnable bound = Cell.bind(action);
-        transaction.registerInterposedSynchronization(new Synchronization() {
+        transaction.registerInterposedSynchronization(new CalledOnce(new Synchronization() {
             @Override
             public void beforeCompletion() {
                 bound.run();
@@ -38,6 +38,6 @@ public class BeforeCommit {
             public void afterCompletion(int status) {
                 // whoever commits learns the result
             }
-        });
+        }));
     }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.platform.wake;
 
 import dev.lockstep.platform.cell.Cell;
+import dev.lockstep.platform.database.CalledOnce;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
@@ -30,7 +31,7 @@ public class AfterCommit {
     /** Runs the action once the current transaction has committed, and never if it rolls back. It must be short and throw nothing. */
     public void run(Runnable action) {
         Runnable bound = Cell.bind(action);
-        transaction.registerInterposedSynchronization(new Synchronization() {
+        transaction.registerInterposedSynchronization(new CalledOnce(new Synchronization() {
             @Override
             public void beforeCompletion() {
                 // only the result of the commit matters
@@ -42,7 +43,7 @@ public class AfterCommit {
                     runSafely(bound);
                 }
             }
-        });
+        }));
     }
 
     private static void runSafely(Runnable action) {
