@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public class LockstepAdapter implements ResourceAdapter {
     private final Map<Activation, BeanActivation> active = new ConcurrentHashMap<>();
+    private final PayaraDefinitions definitions = new PayaraDefinitions();
     private String allowedClasses = "";
     private int maxSession = 4;
     private volatile @Nullable Provider provider;
@@ -50,10 +51,14 @@ public class LockstepAdapter implements ResourceAdapter {
     @Override
     public void start(BootstrapContext server) {
         provider = new Provider(new ServerTransport(server.getTransactionSynchronizationRegistry()), new AllowedClasses(allowedClasses));
+        if (PayaraServices.arePresent()) {
+            definitions.start();
+        }
     }
 
     @Override
     public void stop() {
+        definitions.stop();
         active.keySet().forEach(one -> endpointDeactivation(one.beans(), one.options()));
     }
 

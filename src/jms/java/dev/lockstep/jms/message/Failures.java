@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class Failures {
     private static final int MAX_CAUSES = 20;
+    /** Payara loads all applications, and then starts them one by one. Between the two, it says this to a caller of an EJB. */
+    private static final String LOADED_BY_PAYARA = "Attempt to invoke when container is in Initializing";
     private static final Map<Class<?>, Unchecked> UNCHECKED = Map.of(
         IllegalStateException.class, IllegalStateRuntimeException::new,
         InvalidClientIDException.class, InvalidClientIDRuntimeException::new,
@@ -86,6 +88,10 @@ public final class Failures {
         }
         String code = code(thrown);
         String text = Objects.requireNonNullElse(thrown.getMessage(), thrown.toString());
+        if (text.equals(LOADED_BY_PAYARA)) {
+            return because(new JMSException("Lockstep has not started yet. An application that sends or receives while it starts must come"
+                + " after it: run asadmin set applications.application.lockstep.deployment-order=0, and restart the domain", code), thrown);
+        }
         return because(switch (code) {
             case "http_401", "http_403", "unauthorized", "forbidden" -> new JMSSecurityException(text, code);
             case "queue_full", "limit_exceeded" -> new ResourceAllocationException(text, code);
