@@ -19,7 +19,6 @@ import jakarta.jms.MessageListener;
 import jakarta.resource.spi.UnavailableException;
 import jakarta.resource.spi.endpoint.MessageEndpoint;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
-import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
@@ -35,9 +34,9 @@ record BeanHandler(MessageEndpointFactory beans, Source source, ServerTransport 
     }
 
     HandlerRegistration start(BeanOptions bean, int usualConcurrency) throws NoSuchMethodException {
-        Map<String, Object> options = new HashMap<>(Map.of("queue", source.destination().queue(), "group", source.group(), "subscription",
-            Subscribe.NEW, "mode", isTransacted(beans) ? Mode.TRANSACTIONAL : Mode.REGULAR, "concurrency", usualConcurrency));
-        options.putAll(bean.ofHandler());
+        Map<String, Object> options = bean.ofHandler(usualConcurrency);
+        options.putAll(Map.<String, Object>of("queue", source.destination().queue(), "group", source.group(), "subscription",
+            Subscribe.NEW, "mode", isTransacted(beans) ? Mode.TRANSACTIONAL : Mode.REGULAR));
         return HandlerRegistration.start(beans.getEndpointClass(), options, source.leavesOthers()
             ? new HandlerRegistration.Selecting(source.selector(), this) : this, beanContext);
     }

@@ -48,6 +48,7 @@ public class BeanOptions implements ActivationSpec {
     private boolean usesJndi = true;
     private boolean durable;
     private boolean shared;
+    private int poolSize = Integer.MAX_VALUE;
 
     public void setDestinationLookup(String value) {
         lookup = value;
@@ -165,16 +166,29 @@ public class BeanOptions implements ActivationSpec {
         }
     }
 
-    /** By their names in {@code QueueHandler} and {@code Retry}. */
-    Map<String, Object> ofHandler() {
-        return handler;
+    /** The activation properties come first, as for OpenMQ. A definition without a namespace is in that of its component. */
+    void complete(PayaraBean bean) {
+        poolSize = bean.poolSize();
+        if (lookup == null && name == null && !bean.destination().isEmpty()) {
+            lookup = Stream.of(bean.destination(), "java:comp/env/" + bean.destination()).filter(one -> find(one).isPresent()).findFirst()
+                .orElse(bean.destination());
+        }
+    }
+
+    /** By their names in {@code QueueHandler} and {@code Retry}. A message that finds no bean in the pool would lose its place. */
+    Map<String, Object> ofHandler(int usualConcurrency) {
+        Map<String, Object> all = new HashMap<>(handler);
+        all.put("concurrency", Math.min((Integer) all.getOrDefault("concurrency", usualConcurrency), poolSize));
+        return all;
     }
 
     /** A refusal of these options, with the names of the activation properties. */
     static String reworded(String refusal) {
         return refusal.replace("concurrency must", "maxSession must").replace("timeoutSeconds must", "transactionTimeout must")
             .replace("the multiplier must", "redeliveryMultiplier must")
-            .replace("the concurrency of the handlers", "maxSession. Each other bean that cannot start needs its maxSession on top");
+            .replace("the concurrency of the handlers", "maxSession. Each other bean that cannot start needs its maxSession on top")
+            // unlike a sender, a bean waits for Lockstep
+            .replaceFirst("^(Lockstep has not started yet)\\..*", "$1");
     }
 
     /** Looks up what the properties name. */
