@@ -1,5 +1,6 @@
 package dev.lockstep.jms;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.lockstep.testing.Broker;
@@ -20,14 +21,23 @@ import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.arquillian.test.api.ArquillianResource;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * Message-driven beans on Payara Server. Only the profile {@code payara} runs this class; on WildFly, {@code OwnWildFlyIT} has its cases.
  */
 @ArquillianTest
 @RunAsClient
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MessagingOnPayara {
+    private static boolean isSwitched;
+
+    private final PayaraServer server = new PayaraServer();
+    private final LeavingOpenMq habits = new LeavingOpenMq();
+
     @ArquillianResource
     private Deployer deployer;
 
@@ -51,10 +61,33 @@ class MessagingOnPayara {
         return HeldStart.war("migrating.war", StartsBean.class, Starts.InListener.class);
     }
 
+    /** No earlier test may have switched the domain. The shop's crash is also the restart that the switch needs. */
     @Test
+    @Order(1)
     void runsMessageDrivenBeans() throws Exception {
-        PayaraServer server = new PayaraServer();
-        server.installJms();
+        habits.runOnOpenMq();
+        isSwitched = true;
+        try {
+            assertAll(habits::switchToLockstep, this::runOtherApplications, habits::assertSameEffects);
+        } finally {
+            server.undeploy("habits");
+        }
+    }
+
+    @Test
+    @Order(2)
+    void anUpdateMovesFactoriesOnlyOnRequest() throws Exception {
+        if (!isSwitched) {
+            runsMessageDrivenBeans();
+        }
+        try {
+            assertAll(habits::assertAnUpdateOnlyWarns, habits::assertTheOptionMovesFactories, habits::assertAnEarlySenderNamesTheRemedy);
+        } finally {
+            server.undeploy("habits");
+        }
+    }
+
+    private void runOtherApplications() throws Exception {
         server.nameThePool("jdbc/orders");
         new HeldStart(Broker.ofTestServer(), TestDatabase.ofTestServer())
             .assertOnlyASuccessfulStartTakesJobs(() -> deployer.deploy("migrating"));
@@ -72,6 +105,7 @@ class MessagingOnPayara {
         try {
             new MessageDrivenShop(Broker.ofTestServer(), Http.to(Integer.getInteger("test.http.port")), TestDatabase.ofTestServer())
                 .check(server::kill9, server::startAgain);
+            assertEquals(4, habits.concurrency("shop.OrderBean"), "Payara's default pool raises nothing");
         } finally {
             deployer.undeploy("shop");
         }

@@ -16,6 +16,7 @@ public final class PayaraServer {
     private static final String DOMAIN = "lockstep";
     private static final List<String> OTHER_PORTS = List.of("http.ssl.port", "orb.listener.port", "orb.ssl.port", "orb.mutualauth.port",
         "domain.jmxPort", "jms.port", "osgi.shell.telnet.port", "java.debugger.port");
+    private static final int BROKER_PORT = FreePorts.next();
     private static boolean started;
     private static boolean hasJms;
 
@@ -40,18 +41,32 @@ public final class PayaraServer {
         keepToThisMachine();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> ofDomain("stop-domain", "--kill")));
         ofDomain("start-domain");
-        for (String script : List.of("server.asadmin", "database.asadmin")) {
-            // the status of multimode is that of its last command
-            String output = asadmin("multimode", "--file", scripts.resolve(script).toString());
-            assertFalse(output.contains(" failed."), output);
-        }
+        run(scripts.resolve("server.asadmin"));
+        run(scripts.resolve("database.asadmin"));
+        restart();
+    }
+
+    /** Runs commands of asadmin, one in each line, and returns their output. */
+    public String run(String commands) throws IOException {
+        // multimode ignores a line without an end
+        return run(Files.writeString(domains.resolveSibling("commands.asadmin"), commands + "\n"));
+    }
+
+    private String run(Path script) {
+        // the status of multimode is that of its last command
+        String output = asadmin("multimode", "--file", script.toString());
+        assertFalse(output.contains(" failed."), output);
+        return output;
+    }
+
+    public void restart() {
         ofDomain("restart-domain");
     }
 
     /** Changes the size of the pool, which takes a restart. */
     public void resizePool(int connections) {
         asadmin("create-system-properties", "lockstep.pool.max=" + connections);
-        ofDomain("restart-domain");
+        restart();
     }
 
     /** A new domain would listen on all addresses, look for a cluster, and report to its maker. */
@@ -60,13 +75,13 @@ public final class PayaraServer {
         String grid = "<hazelcast-config-specific-configuration";
         // Payara would add its broker and the default factory at the start, with a host that stands for all addresses
         String broker = "<jms-service type='EMBEDDED' default-jms-host='default_JMS_host'>"
-            + "<jms-host name='default_JMS_host' host='127.0.0.1' port='" + FreePorts.next() + "'/></jms-service>";
+            + "<jms-host name='default_JMS_host' host='127.0.0.1' port='" + BROKER_PORT + "'/></jms-service>";
         String factory = """
             <connector-connection-pool name='OpenMQ' resource-adapter-name='jmsra'
                 connection-definition-name='jakarta.jms.ConnectionFactory'/>
             <connector-resource jndi-name='jms/__defaultConnectionFactory' pool-name='OpenMQ' object-type='system-all-req'/>""";
         try {
-            Files.writeString(file, Files.readString(file).replace("0.0.0.0", "127.0.0.1")
+            Files.writeString(file, Files.readString(file).replace("0.0.0.0", "127.0.0.1").replace(";AUTO_SERVER=TRUE", "")
                 .replaceAll("<network-listener (?![^>]*address=)", "$0address=\"127.0.0.1\" ")
                 .replaceAll("(?s)<jms-service .*?</jms-service>", "")
                 .replace("</resources>", factory + "</resources>")
@@ -80,10 +95,22 @@ public final class PayaraServer {
     /** Makes Lockstep the default provider of Jakarta Messaging, unless an earlier test has. An update would need a restart. */
     public void installJms() {
         if (!hasJms) {
-            Programs.assertSucceeds("env", "JAVA_TOOL_OPTIONS=" + ShortRun.LINE, scripts.resolve("install-jms"), home, "--default",
-                "--port", System.getProperty("test.management.port"));
-            hasJms = true;
+            runInstallJms("--default");
         }
+    }
+
+    /** The host and the port of its OpenMQ. */
+    public String brokerAddress() {
+        return "localhost:" + BROKER_PORT;
+    }
+
+    /** Returns what the script prints. */
+    public String runInstallJms(String... options) {
+        List<Object> command = new ArrayList<>(List.of("env", "JAVA_TOOL_OPTIONS=" + ShortRun.LINE, scripts.resolve("install-jms"), home));
+        command.addAll(List.of(options));
+        command.addAll(List.of("--port", System.getProperty("test.management.port")));
+        hasJms = true;
+        return Programs.assertSucceeds(command.toArray());
     }
 
     /** Deploys an application without naming it, unlike Arquillian. */

@@ -18,13 +18,14 @@ public final class Programs {
         return Stream.of(System.getenv("PATH").split(File.pathSeparator)).anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
     }
 
-    /** Fails with the command's output unless it succeeds. */
-    public static void assertSucceeds(Object... command) {
+    /** Fails with the command's output unless it succeeds, and else returns that. */
+    public static String assertSucceeds(Object... command) {
         try {
             Process process = new ProcessBuilder(Stream.of(command).map(String::valueOf).toList()).redirectErrorStream(true).start();
             process.getOutputStream().close();
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             assertEquals(0, process.onExit().join().exitValue(), output);
+            return output;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,0 +1,39 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<glassfish-ejb-jar>
+  <enterprise-beans>
+    <ejb>
+      <ejb-name>SerialBean</ejb-name>
+      <bean-pool><resize-quantity>1</resize-quantity><max-pool-size>1</max-pool-size></bean-pool>
+    </ejb>
+    <!-- the other pools are small so that the application leaves database connections to others -->
+    <ejb>
+      <ejb-name>InboxBean</ejb-name>
+      <bean-pool><resize-quantity>1</resize-quantity><max-pool-size>2</max-pool-size></bean-pool>
+    </ejb>
+    <ejb>
+      <ejb-name>DescribedBean</ejb-name>
+      <jndi-name>jms/habits/described</jndi-name>
+      <bean-pool><resize-quantity>1</resize-quantity><max-pool-size>1</max-pool-size></bean-pool>
+    </ejb>
+    <ejb>
+      <ejb-name>MappedBean</ejb-name>
+      <bean-pool><resize-quantity>1</resize-quantity><max-pool-size>1</max-pool-size></bean-pool>
+    </ejb>
+    <ejb>
+      <ejb-name>NewsBean</ejb-name>
+      <bean-pool><resize-quantity>1</resize-quantity><max-pool-size>1</max-pool-size></bean-pool>
+    </ejb>
+    <ejb>
+      <ejb-name>LinkedBean</ejb-name>
+      <bean-pool><resize-quantity>1</resize-quantity><max-pool-size>1</max-pool-size></bean-pool>
+    </ejb>
+    <ejb>
+      <ejb-name>ReminderBean</ejb-name>
+      <bean-pool><resize-quantity>1</resize-quantity><max-pool-size>1</max-pool-size></bean-pool>
+    </ejb>
+    <message-destination>
+      <message-destination-name>linked</message-destination-name>
+      <jndi-name>jms/habits/linked</jndi-name>
+    </message-destination>
+  </enterprise-beans>
+</glassfish-ejb-jar>
