@@ -31,12 +31,17 @@ record BrowserRules(List<String> origins, List<String> hosts, boolean local, boo
     private static final Pattern ADDRESS = Pattern.compile("[\\d.]+|\\[.*]");
     /** Names that nobody can register, so no foreign page can have them. */
     private static final Pattern PRIVATE_NAME = Pattern.compile("[^.]+|.*\\.(localhost|local|internal|home\\.arpa|test)");
+    private static final Pattern LOOPBACK = Pattern.compile("localhost|127\\..*|::1|\\[::1]");
     private static final String PREFLIGHT_SECONDS = "600";
 
     static BrowserRules of(Settings settings) {
         return new BrowserRules(list(settings.text(Setting.ALLOWED_ORIGINS)), list(settings.text(Setting.ALLOWED_HOSTS)),
-            RestStart.isLoopback(settings.text(Setting.BIND_ADDRESS)), settings.flag(Setting.JWT_ENABLED),
+            isLoopback(settings.text(Setting.BIND_ADDRESS)), settings.flag(Setting.JWT_ENABLED),
             new RefusalLog(line -> LOG.log(System.Logger.Level.WARNING, line)));
+    }
+
+    static boolean isLoopback(String address) {
+        return LOOPBACK.matcher(address).matches();
     }
 
     private static List<String> list(String text) {

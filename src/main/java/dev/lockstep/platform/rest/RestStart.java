@@ -22,7 +22,6 @@ import java.util.regex.Pattern;
 public class RestStart implements ServletContextListener {
     private static final Logger LOG = System.getLogger(RestStart.class.getName());
     private static final Pattern EVERYWHERE = Pattern.compile("0\\.0\\.0\\.0|::|\\[::]");
-    private static final Pattern LOOPBACK = Pattern.compile("localhost|127\\..*|::1|\\[::1]");
 
     @Inject
     private Settings settings;
@@ -44,7 +43,7 @@ public class RestStart implements ServletContextListener {
         String scheme = settings.isGiven(Setting.TLS_KEY_STORE) ? "https://" : "http://";
         LOG.log(Level.INFO, "Lockstep listens on " + scheme + host + ":" + port + event.getServletContext().getContextPath()
             + " (PostgreSQL " + database.address() + ")");
-        if (!isLoopback(address) && !settings.flag(Setting.JWT_ENABLED)) {
+        if (!BrowserRules.isLoopback(address) && !settings.flag(Setting.JWT_ENABLED)) {
             LOG.log(Level.WARNING, "Everybody who can reach " + address + ":" + port + " may read, push and delete"
                 + " everything: set JWT_ENABLED, or listen on 127.0.0.1 only (docs/security.md)");
         }
@@ -63,9 +62,5 @@ public class RestStart implements ServletContextListener {
                 return !hasToken && access.requiresToken(path);
             }
         };
-    }
-
-    static boolean isLoopback(String address) {
-        return LOOPBACK.matcher(address).matches();
     }
 }
