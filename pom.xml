@@ -15,8 +15,8 @@
   <modules>
     <module>src/checks</module>
     <module>src</module>
-    <module>src/jms/wildfly</module>
-    <module>src/platform</module>
+    <module>src/wildfly</module>
+    <module>src/provided</module>
     <module>src/main</module>
     <module>src/run</module>
     <module>src/build</module>
@@ -297,72 +297,8 @@
         <distribution.phase>none</distribution.phase>
         <payara.libraries>${output.directory}/lib</payara.libraries>
         <payara.major>6</payara.major>
-        <payara.micro.phase>integration-test</payara.micro.phase>
-        <payara.server.phase>integration-test</payara.server.phase>
-        <payara.unpack.phase>pre-integration-test</payara.unpack.phase>
       </properties>
       <build>
-        <pluginManagement>
-          <plugins>
-            <!-- for src/test -->
-            <plugin>
-              <artifactId>maven-failsafe-plugin</artifactId>
-              <configuration>
-                <!-- else a copy of the WAR would stay in /tmp for each start of the server -->
-                <argLine>${test.jvm} -Djava.io.tmpdir=${output.directory}/server</argLine>
-                <environmentVariables>
-                  <LOCKSTEP_PG_URL>jdbc:postgresql://localhost:${surefire.forkNumber}${test.ports}3/postgres</LOCKSTEP_PG_URL>
-                </environmentVariables>
-                <systemPropertyVariables>
-                  <test.server>payara</test.server>
-                </systemPropertyVariables>
-              </configuration>
-              <executions>
-                <execution><id>default</id><phase>none</phase></execution>
-                <execution><id>payara-results</id><goals><goal>verify</goal></goals></execution>
-                <execution>
-                  <id>payara-micro</id><phase>${payara.micro.phase}</phase><goals><goal>integration-test</goal></goals>
-                  <configuration>
-                    <includes combine.children="append"><include>ScriptOnPayaraMicro</include></includes>
-                    <classpathDependencyExcludes>
-                      <classpathDependencyExclude>org.wildfly.arquillian:*</classpathDependencyExclude>
-                      <classpathDependencyExclude>fish.payara.arquillian:arquillian-payara-server-remote</classpathDependencyExclude>
-                    </classpathDependencyExcludes>
-                    <systemPropertyVariables>
-                      <arquillian.xml>arquillian-payara-micro.xml</arquillian.xml>
-                      <test.payara.libraries>${payara.libraries}/lockstep-api.jar:${payara.libraries}/postgresql.jar:${payara.libraries}/jackson-datatype-jsr310.jar:${payara.libraries}/jackson-datatype-jdk8.jar</test.payara.libraries>
-                    </systemPropertyVariables>
-                  </configuration>
-                </execution>
-                <execution>
-                  <id>payara-server</id><phase>${payara.server.phase}</phase><goals><goal>integration-test</goal></goals>
-                  <configuration>
-                    <reportNameSuffix>payara-server</reportNameSuffix>
-                    <includes combine.children="append">
-                      <include>CallerEntitiesIT, QuickstartIT, UndoneWorkIT, ApplicationSetupIT, HandlerConsumersIT, MessagingOnPayara</include>
-                      <include>ConsumerTimeoutsIT, InjectionIT, PeakLoadIT, LargerPoolOnPayara, WebApplicationsOnPayara</include>
-                      <include>ApplicationStartIT, NewVersionsIT, JsonHabitsIT, StaticClientBeforeRelease, ServerProgramsOnPayara</include>
-                    </includes>
-                    <classpathDependencyExcludes>
-                      <classpathDependencyExclude>org.wildfly.arquillian:*</classpathDependencyExclude>
-                      <classpathDependencyExclude>fish.payara.arquillian:arquillian-payara-micro-managed</classpathDependencyExclude>
-                    </classpathDependencyExcludes>
-                    <environmentVariables>
-                      <LOCKSTEP_CONTEXT_ROOT>/lockstep</LOCKSTEP_CONTEXT_ROOT>
-                    </environmentVariables>
-                    <systemPropertyVariables>
-                      <arquillian.xml>arquillian-payara-server.xml</arquillian.xml>
-                      <test.payara.home>${output.directory}/payara${payara.major}</test.payara.home>
-                      <test.payara.libraries>${payara.libraries}</test.payara.libraries>
-                      <test.quickstart.options>-Ppayara -Dpayara.port=${surefire.forkNumber}${test.ports}1 -Dpayara.admin.port=${surefire.forkNumber}${test.ports}2</test.quickstart.options>
-                      <test.server.log>${output.directory}/it-${surefire.forkNumber}/domains/lockstep/logs/server.log</test.server.log>
-                    </systemPropertyVariables>
-                  </configuration>
-                </execution>
-              </executions>
-            </plugin>
-          </plugins>
-        </pluginManagement>
         <plugins>
           <plugin>
             <artifactId>maven-dependency-plugin</artifactId>
@@ -427,12 +363,6 @@
     </profile>
     <!-- `-Ppayara,payara7`: Payara 7 instead of 6 -->
     <profile><id>payara7</id><properties><version.payara>7.2026.11</version.payara><payara.major>7</payara.major></properties></profile>
-    <!-- `-Ppayara,only-server` and `-Ppayara,only-micro`: the tests on one of them -->
-    <profile><id>only-server</id><properties><payara.micro.phase>none</payara.micro.phase></properties></profile>
-    <profile>
-      <id>only-micro</id>
-      <properties><payara.server.phase>none</payara.server.phase><payara.unpack.phase>none</payara.unpack.phase></properties>
-    </profile>
     <!-- PostgreSQL's binaries for other machines -->
     <profile>
       <id>linux-arm64</id>

@@ -16,8 +16,8 @@
       <directory>${server.directory}/bin</directory><outputDirectory>bin</outputDirectory>
       <excludes><exclude>*.bat</exclude><exclude>*.ps1</exclude><exclude>systemd/**</exclude></excludes>
     </fileSet>
-    <fileSet><directory>${top.directory}/src/jms/module</directory><outputDirectory>modules/dev/lockstep/jms/main</outputDirectory></fileSet>
-    <fileSet><directory>${top.directory}/src/jms/installer</directory><outputDirectory>installer/dev/lockstep/install/main</outputDirectory></fileSet>
+    <fileSet><directory>${top.directory}/src/wildfly/module</directory><outputDirectory>modules/dev/lockstep/jms/main</outputDirectory></fileSet>
+    <fileSet><directory>${top.directory}/src/wildfly/installer</directory><outputDirectory>installer/dev/lockstep/install/main</outputDirectory></fileSet>
     <fileSet><directory>${top.directory}/src/run/bin</directory><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode></fileSet>
     <fileSet><directory>${output.directory}/launcher</directory><outputDirectory>launcher</outputDirectory><fileMode>0644</fileMode></fileSet>
     <fileSet>

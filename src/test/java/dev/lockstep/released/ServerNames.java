@@ -30,7 +30,7 @@ final class ServerNames {
                 .filter(name -> name.startsWith("set")).forEach(name -> lines.add(type.getName() + " " + name));
         }
         find(PROPERTY, ADAPTER).forEach(property -> lines.add("config-property " + property.group(1)));
-        try (Stream<Path> files = Stream.concat(Files.walk(Path.of("server-config")), Files.walk(Path.of("src/jms/module")))) {
+        try (Stream<Path> files = Stream.concat(Files.walk(Path.of("server-config")), Files.walk(Path.of("src/wildfly/module")))) {
             for (Path file : files.filter(path -> path.endsWith("module.xml")).toList()) {
                 find(MODULE, file).stream().limit(1).forEach(module -> lines.add("module " + module.group(1)));
             }

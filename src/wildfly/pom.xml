@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <parent>
-    <groupId>dev.lockstep</groupId><artifactId>lockstep-parent</artifactId><version>${revision}</version><relativePath>../../..</relativePath>
+    <groupId>dev.lockstep</groupId><artifactId>lockstep-parent</artifactId><version>${revision}</version><relativePath>../..</relativePath>
   </parent>
   <artifactId>lockstep-wildfly</artifactId>
   <name>Lockstep extension of WildFly</name>
@@ -12,7 +12,7 @@
     <version.wildfly.core>31.0.3.Final</version.wildfly.core>
   </properties>
 
-  <!-- the server brings them: see module.xml in ../module, in ../installer and in server-config/modules/dev/lockstep/host/main -->
+  <!-- the server brings them: see module.xml in the folders module, installer and server-config/modules/dev/lockstep/host/main -->
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>jakarta.jms</groupId><artifactId>jakarta.jms-api</artifactId><scope>provided</scope></dependency>
