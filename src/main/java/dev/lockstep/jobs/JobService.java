@@ -83,7 +83,10 @@ public class JobService {
      * @throws ConcurrentChangeException if a new transaction has to decide
      */
     public Tally cancel(UUID tenant, String queue, List<Match> matches, Removal removal) {
-        List<JobDecision> seen = read(() -> jobs.find(matches));
+        List<JobDecision> first = decide(jobs.find(matches));
+        // what is to be cancelled is confirmed under its locks
+        List<JobDecision> seen = first.stream().allMatch(one -> one.outcome(removal) == Cancellation.CANCELLED) ? first
+            : confirm(first, () -> jobs.find(matches));
         List<Match> wanted = new ArrayList<>();
         List<Job> found = new ArrayList<>();
         List<JobDecision> decided = new ArrayList<>();
@@ -109,7 +112,9 @@ public class JobService {
     /** Locks the jobs, finds them again, and cancels those that allow it. */
     private List<JobDecision> cancel(UUID tenant, String queue, List<Job> seen, Supplier<List<Job>> finder, Removal removal) {
         Locks locks = locking.lock(seen, removal);
-        List<JobDecision> decisions = read(finder);
+        // only stored jobs are found again after their standings
+        boolean areStored = seen.stream().allMatch(job -> job instanceof Job.Appended at && !at.stored().isEmpty());
+        List<JobDecision> decisions = areStored ? confirm(decide(seen), finder) : read(finder);
         List<JobDecision> cancelled = decisions.stream().filter(one -> one.outcome(removal) == Cancellation.CANCELLED).toList();
         List<Job.Appended> appended = appended(cancelled.stream().map(JobDecision::job)).toList();
         Set<MessageKey> messages = appended.stream().flatMap(job -> job.stored().stream()).collect(Collectors.toSet());
@@ -178,19 +183,28 @@ public class JobService {
         return last;
     }
 
-    /** The standings have a snapshot of their own, so they count only if the jobs are the same before and after it. */
     private List<JobDecision> read(Supplier<List<Job>> finder) {
-        List<Job> found = finder.get();
+        return confirm(decide(finder.get()), finder);
+    }
+
+    /** The standings have a snapshot of their own, so they count only if the jobs are the same before and after it. */
+    private List<JobDecision> confirm(List<JobDecision> first, Supplier<List<Job>> finder) {
+        List<JobDecision> decisions = first;
         while (true) {
-            List<Job> before = found;
-            List<MessageKey> stored = appended(before.stream()).flatMap(job -> job.stored().stream()).toList();
-            Map<MessageKey, List<DeliveryStatus>> ofGroups = standings.ofMessagesInAllGroups(stored);
-            found = stored.isEmpty() ? before : finder.get();
-            if (found.equals(before)) {
-                return found.stream().map(job -> JobDecision.of(job, appended(Stream.of(job)).flatMap(own -> own.stored().stream())
-                    .flatMap(message -> ofGroups.getOrDefault(message, List.of()).stream()).toList())).toList();
+            List<Job> before = decisions.stream().map(JobDecision::job).toList();
+            List<Job> after = appended(before.stream()).allMatch(job -> job.stored().isEmpty()) ? before : finder.get();
+            if (after.equals(before)) {
+                return decisions;
             }
+            decisions = decide(after);
         }
+    }
+
+    private List<JobDecision> decide(List<Job> found) {
+        Map<MessageKey, List<DeliveryStatus>> ofGroups =
+            standings.ofMessagesInAllGroups(appended(found.stream()).flatMap(job -> job.stored().stream()).toList());
+        return found.stream().map(job -> JobDecision.of(job, appended(Stream.of(job)).flatMap(own -> own.stored().stream())
+            .flatMap(message -> ofGroups.getOrDefault(message, List.of()).stream()).toList())).toList();
     }
 
     private static Stream<Job.Appended> appended(Stream<Job> jobs) {

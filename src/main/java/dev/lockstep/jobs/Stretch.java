@@ -94,6 +94,7 @@ final class Stretch {
         int most = Math.max(messagesAtOnce, wanted - matches.size());
         List<Seen> page = isInLog ? messages.log(search, at, most) : messages.delayed(search, at, most);
         boolean isOver = page.isEmpty();
+        int earlier = matches.size();
         List<Match> repeated = repeated(page);
         for (int i = 0; i < page.size() && !isOver && matches.size() < wanted; i++) {
             Seen seen = page.get(i);
@@ -108,7 +109,9 @@ final class Stretch {
         if (isOver) {
             at = isInLog ? at.at(Stage.BEHIND) : at.inLog(0, messages.endOfLog(search, at));
         } else {
-            messagesAtOnce = Math.min(2 * page.size(), MANY);
+            int found = matches.size() - earlier;
+            int needed = found == 0 ? MANY : FEW + (wanted - matches.size()) * page.size() / found;
+            messagesAtOnce = Math.min(Math.min(needed, 2 * page.size()), MANY);
         }
     }
 
