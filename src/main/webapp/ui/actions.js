@@ -19,6 +19,7 @@ let asked = null
  * @param action.button what the button says, and action.danger whether it is red; both may be computed from the inputs
  * @param action.dismiss what the other button says, if not Cancel
  * @param action.request the call: inputs => [method, path, body]
+ * @param action.aboutRequest a remark below its curl command
  * @param action.told the server's answer in words
  */
 export function ask(action) {
@@ -148,7 +149,8 @@ function draw() {
     ${asked.count ? html`<div class="counted" role="status">${counted ?? 'Counting…'}</div>` : nothing}
     ${typed ? html`<div class="field"><label for="typed">Type <b>${typed}</b> to confirm</label><input id="typed" autocomplete="off" @input=${e => { asked.confirmed = e.target.value === typed; draw() }}></div>` : nothing}
     ${remarks()}
-    <details><summary>Show as curl</summary>${example()}</details>
+    <details><summary>Show as curl</summary>${example()}
+      ${asked.aboutRequest ? html`<p class="soft">${asked.aboutRequest}</p>` : nothing}</details>
     <footer>${done ? html`<p role="status">${done}</p>` : nothing}
       <button type="button" @click=${() => dialog.close()}>${done ? 'Close' : asked.dismiss ?? 'Cancel'}</button>
       <button class=${danger ? 'danger' : 'primary'} ?disabled=${busy || !confirmed || asked.awaitsCount && counted === undefined}>${busy ? 'Working…' : button}</button></footer>

@@ -7,6 +7,9 @@ import { empty, heading, html, mark, nothing, repeat, when } from './ui.js'
 const LIMIT = 50
 /** What a request does, in words. The first that fits counts. */
 const WORDS = [
+  [/^DELETE .*\/resources\/queues\/[^/]*\/jobs\//, 'Cancelled a job'], [/\/queues\/[^/]*\/cancel-jobs$/, 'Cancelled jobs by a filter'],
+  [/^DELETE .*\/resources\/queues\/[^/]*\/delayed\//, 'Cancelled a delayed job'], [/\/delayed\/[^/]*\/run$/, 'Ran a delayed job'],
+  [/^DELETE .*\/resources\/queues\/[^/]*\/messages(\?|$)/, 'Purged the queue'],
   [/^POST .*\/pauses$/, 'Paused'], [/^DELETE .*\/pauses\//, 'Resumed'],
   [/\/partitions\/[^/]*\/release$/, 'Released a lease'], [/\/partitions\/[^/]*\/retry$/, 'Retried a message'], [/\/partitions\/[^/]*\/skip$/, 'Skipped a message'],
   [/\/dlq\/delete$|^DELETE .*\/dlq$/, 'Deleted dead letters'], [/\/dlq\/replay$/, 'Replayed dead letters'], [/\/dlq\/[^/]*\/replay$|\/messages\/.*\/retry$/, 'Replayed a dead letter'], [/^DELETE .*\/messages\//, 'Deleted a dead letter'],

@@ -58,6 +58,13 @@ function staying(counts) {
     ${reasons.map(([name, why]) => html`<li>${count(counts[name], 'is', 'are')} ${why}</li>`)}</ul>` : nothing
 }
 
+/** @param {Counts} counts */
+const someStay = counts => Object.keys(STAYING).some(name => counts[name])
+
+/** @param {Counts} counts */
+const noneFound = counts => someStay(counts) ? html`No job can be cancelled with this filter.${staying(counts)}`
+  : 'No unfinished job matches this filter. Check its names and values.'
+
 /** Asks for a filter, and counts its jobs. @param {string} queue @param {boolean} isPaused */
 export function cancelJobs(queue, isPaused) {
   /** @type {Walk | undefined} the dry run of the filter that is shown */
@@ -91,7 +98,7 @@ export function cancelJobs(queue, isPaused) {
         You can also test <code>partition</code> and <code>transactionId</code>.</small></div>
     ${counting?.state === 'failed' ? html`<p class="remark problem" role="alert">Counting failed: ${counting.error}</p>` : nothing}
     <div class="counted" role="status">${counting?.state === 'running' ? `Counting: ${count(counting.cancelled, 'job')} so far…`
-      : counting?.state === 'done' ? html`No job can be cancelled with this filter.${staying(counting)}` : nothing}</div>
+      : counting?.state === 'done' ? noneFound(counting) : nothing}</div>
     <footer><button type="button" @click=${() => dialog.close()}>Close</button>
       <button class="primary" ?disabled=${counting?.state === 'running'}>Count</button></footer></form>`, dialog)
   openDialog(draw, forget)
@@ -108,8 +115,9 @@ function confirmCount({ queue, where, cancelled, ...others }, isPaused) {
       <p>No group gets these jobs any more, and they do not become dead letters. Matching jobs that were pushed since the count are
         cancelled too. This cannot be undone. You can stop at any time; closing this tab stops it too.</p>
       ${isPaused ? nothing : html`<p class="warn">The queue is not paused, so its consumers may take some of them first.</p>`}
-      ${others.running + others.finished + others.unreadable ? html`<p>These other jobs stay:</p>${staying(others)}` : nothing}`,
+      ${someStay(others) ? html`<p>Jobs that do not match stay, and so do these:</p>${staying(others)}` : nothing}`,
     request: () => requestOf(run),
+    aboutRequest: 'This call cancels one page. Repeat it with "next" of its answer as "after", until there is no "next".',
     told: page => {
       // whoever has dismissed the question during the first page wants no more
       if (!dialog.open || !dialog.querySelector('#confirmed-filter')) run.state = 'stopped'

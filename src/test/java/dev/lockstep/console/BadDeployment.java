@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.Http;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -114,6 +116,27 @@ interface BadDeployment {
     }
 
     @Test
+    default void theAuditLogTellsCancellationsFromTheDeletionOfAQueue() {
+        Http http = Broker.ofTestServer().http();
+        String path = "/api/v1/resources/queues/" + queueWith(3);
+        http.delete(path + "/jobs/job-0");
+        http.delete(path + "/delayed/" + UUID.randomUUID());
+        http.post(path + "/cancel-jobs", Map.of("where", BROKEN));
+        http.delete(path + "/messages");
+        http.delete(path);
+
+        browser().wide("light");
+        browser().open("#/audit");
+        browser().awaitText("tbody tr", "Deleted the queue");
+        assertEquals(
+            List.of("Deleted the queue", "Purged the queue", "Cancelled jobs by a filter", "Cancelled a delayed job", "Cancelled a job"),
+            browser().run("""
+                return [...document.querySelectorAll('tbody summary')].slice(0, 5)
+                  .map(row => row.textContent.replace(row.querySelector('b').textContent, '').trim())"""));
+        browser().look("audit-cancellations");
+    }
+
+    @Test
     default void asksOnlyForTheFilterThatWasCounted() {
         Browser browser = browser();
         String queue = queueWith(1100);
@@ -123,7 +146,7 @@ interface BadDeployment {
         browser.look("cancel-jobs-filter");
         assertTrue(browser.complaints().stream().allMatch(complaint -> complaint.contains("400")));
         count("data.template = 'none'");
-        browser.awaitText("dialog .counted", "No job can be cancelled");
+        browser.awaitText("dialog .counted", "No unfinished job matches");
 
         hold("after");
         count(BROKEN);
