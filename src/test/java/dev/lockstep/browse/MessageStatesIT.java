@@ -26,7 +26,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The counts, the lists and a message's own answer agree with each other and with what pops get. */
 @ArquillianTest
@@ -205,14 +205,14 @@ class MessageStatesIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"999, 999", "1000, 1001"})
-    void aReplayForAnotherGroupIsLookedForAmongTheNextThousand(int behind, int lag) {
+    @ValueSource(ints = {999, 1000})
+    void aReplayForAnotherGroupDoesNotCountHoweverDeepItLies(int behind) {
         push("p", 0, 1, Map.of());
         broker.ack(pop("done", 1).get(0), "completed");
         broker.ack(pop("all", 1).get(0), "dlq");
         push("p", 1, behind + 1, Map.of());
         http.post("/api/v1/dlq/replay", Map.of("queue", queue, "onlyFailedGroup", true));
-        assertEquals(lag, of("done", http.get(path + "/states").json().get("groups")).get("waiting").asInt());
+        assertEquals(behind, of("done", http.get(path + "/states").json().get("groups")).get("waiting").asInt());
     }
 
     @Test
