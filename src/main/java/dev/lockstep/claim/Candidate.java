@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  * @param window null if the group has no filter and none of the messages expires
  */
 @NullMarked
-public record Candidate(long partitionId, String partition, long queueId, String queue, UUID tenant, long logStart, long nextOffset,
+public record Candidate(long partitionId, String partition, long queueId, String queue, String namespace, String task,
+                 UUID tenant, long logStart, long nextOffset,
                  Instant lastCreatedAt, DeliveryRule rule, boolean registered, boolean hasCursor, boolean locked, long nextRead,
                  long ripeEnd, @Nullable Instant ripeAt, @Nullable Instant quietAt, boolean conflation, boolean isAging,
                  @Nullable Lease lease, @Nullable Instant notBefore, @Nullable Long attemptOffset, int attemptCount, int failures,
@@ -51,7 +52,7 @@ public record Candidate(long partitionId, String partition, long queueId, String
     }
 
     Candidate with(MatchWindow scanned) {
-        return new Candidate(partitionId, partition, queueId, queue, tenant, logStart, nextOffset, lastCreatedAt, rule,
+        return new Candidate(partitionId, partition, queueId, queue, namespace, task, tenant, logStart, nextOffset, lastCreatedAt, rule,
             registered, hasCursor, locked, nextRead, ripeEnd, ripeAt, quietAt, conflation, isAging, lease, notBefore, attemptOffset,
             attemptCount, failures, largestMessage, measured, notForGroup, cap, limitValue, sharing, scanned);
     }

@@ -26,9 +26,9 @@ public final class ClaimDecision {
     /** @param now the database's clock, read once the cursors were locked */
     public record Candidates(Instant now, Map<Long, Candidate> byId) {
         /** Whether a remembered id belongs to another queue, as it may after a restore, or if the tables were emptied. */
-        public boolean isOfAnother(String queue, long partitionId) {
+        public boolean isOfAnother(PopTarget target, long partitionId) {
             Candidate candidate = byId.get(partitionId);
-            return candidate != null && !candidate.queue().equals(queue);
+            return candidate != null && !target.includes(candidate);
         }
 
         /** Decides for pops of one transaction. A partition that is read in order goes to the first that names it. */

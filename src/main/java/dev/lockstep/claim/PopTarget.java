@@ -28,4 +28,10 @@ public record PopTarget(String queue, String partition, String namespace, String
     public boolean isDiscovery() {
         return queue == null;
     }
+
+    /** Whether the partition belongs to one of its queues. */
+    boolean includes(Candidate candidate) {
+        return (isDiscovery() || queue.equals(candidate.queue())) && (namespace.isEmpty() || namespace.equals(candidate.namespace()))
+            && (task.isEmpty() || task.equals(candidate.task()));
+    }
 }

@@ -9,6 +9,7 @@ import dev.lockstep.claim.Delivery;
 import dev.lockstep.claim.MessageSkipper;
 import dev.lockstep.claim.PopRepository;
 import dev.lockstep.claim.PopRequest;
+import dev.lockstep.claim.PopTarget;
 import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.cursor.CursorLockRepository;
 import dev.lockstep.cursor.CursorWriteRepository;
@@ -81,7 +82,7 @@ public class HeldMessages {
         }
         Supplier<Candidates> load = () -> partitions.lockById(Caller.DEFAULT_TENANT, List.of(request), List.of(partitionId));
         MessageSkipper.Skipped skipped = skipper.skip(load.get(), List.of(request), load);
-        if (skipped.candidates().isOfAnother(queue.name(), partitionId)) {
+        if (skipped.candidates().isOfAnother(PopTarget.queue(queue.name()), partitionId)) {
             return Optional.of(Found.nothing(Recheck.ON_EVENT));
         }
         if (skipped.moved()) {

@@ -48,7 +48,7 @@ public final class PopCall implements BatchedCall {
     private final UUID tenant;
     private final PopRequest request;
     private final Target target;
-    private Optional<String> queue = Optional.empty();
+    private Optional<PopTarget> queues = Optional.empty();
     private Set<Long> shared = Set.of();
     private List<Limits.Key> limits = List.of();
     private volatile @Nullable Delivery claimed;
@@ -100,15 +100,15 @@ public final class PopCall implements BatchedCall {
         return this;
     }
 
-    /** Says which queue the pop reads, if it names one. */
+    /** Says which queues the pop reads. */
     PopCall reading(PopTarget read) {
-        queue = Optional.ofNullable(read.queue());
+        queues = Optional.of(read);
         return this;
     }
 
     /** The ids without those that now belong to another queue than the pop's. */
     List<Long> ownOf(List<Long> ids, Candidates found) {
-        return queue.map(name -> ids.stream().filter(id -> !found.isOfAnother(name, id)).toList()).orElse(ids);
+        return queues.map(read -> ids.stream().filter(id -> !found.isOfAnother(read, id)).toList()).orElse(ids);
     }
 
     /** Says which limits its claims will probably lock. */

@@ -222,7 +222,7 @@ public final class DeliverySamples {
         }
 
         Candidate build() {
-            return new Candidate(id, "p" + id, 1, "q", TENANT, logStart, nextOffset, NOW,
+            return new Candidate(id, "p" + id, 1, "q", "q", "", TENANT, logStart, nextOffset, NOW,
                 rule(leaseTime, maxDeliveries, limits), registered, hasCursor,
                 locked, nextRead, ripeEnd, ripeAt, quietAt, conflation, aging, lease, notBefore, attemptOffset, attemptCount, 0,
                     largestMessage, measured, notForGroup, cap, limitValue, null, null);

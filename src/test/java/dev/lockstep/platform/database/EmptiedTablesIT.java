@@ -103,6 +103,25 @@ class EmptiedTablesIT {
         await().until(() -> pop(tenant, "first").isEmpty() && database.number("select count(*) from second.queue") == 2);
     }
 
+    @Order(3)
+    @ParameterizedTest
+    @CsvSource({"namespace=shop, namespace=bank", "task=orders, task=payments"})
+    void aPopOfSeveralQueuesGetsNothingOfAnotherThatHasTakenOverTheirIds(String first, String other) {
+        String tenant = UUID.randomUUID().toString();
+        emptySecondCellFor(tenant);
+        push(tenant, "shop.orders", 1);
+        push(tenant, "shop.orders", 2);
+        assertEquals(List.of("1"), popAt(tenant, "?batch=1&autoAck=true&" + first));
+
+        emptySecondCellFor(tenant);
+        push(tenant, "bank.payments", 3);
+
+        assertEquals(List.of(), popAt(tenant, "?autoAck=true&" + first));
+        assertEquals(List.of("3"), popAt(tenant, "?autoAck=true&" + other));
+        push(tenant, "shop.orders", 4);
+        assertEquals(List.of("4"), popAt(tenant, "?wait=true&autoAck=true&" + first));
+    }
+
     @Order(4)
     @Test
     void withoutItsTablesItIsUnhealthyAndNamesARemedyThatWorks() {
@@ -183,7 +202,11 @@ class EmptiedTablesIT {
     }
 
     private List<String> pop(String tenant, String queue) {
-        return Broker.messages(call(tenant, "GET", "/api/v1/pop/queue/" + queue + "?autoAck=true", null)).stream()
+        return popAt(tenant, "/queue/" + queue + "?autoAck=true");
+    }
+
+    private List<String> popAt(String tenant, String path) {
+        return Broker.messages(call(tenant, "GET", "/api/v1/pop" + path, null)).stream()
             .map(message -> message.get("data").toString()).toList();
     }
 
