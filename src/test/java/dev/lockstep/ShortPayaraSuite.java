@@ -27,6 +27,8 @@ import org.junit.platform.suite.api.Suite;
     "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aTransactionalMethodThatAnEjbCallsHasItsOwnOutcome",
     "method:dev.lockstep.programs.server.ServerProgramsOnPayara#anObserverBeforeCompletionMayUseAnEntityManagerThatHasJoinedEarlier",
     "method:dev.lockstep.programs.server.ServerProgramsOnPayara#anObserverAfterTheCommitLeavesOpenConnectionsAlone",
+    "method:dev.lockstep.programs.server.ServerProgramsOnPayara#theRowsOfACallbackDuringTheCommitBelongToItsTransaction",
+    "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aTransactionInAfterCompletionLeavesTheCallersAlone",
 })
 public class ShortPayaraSuite {
 }

@@ -1,21 +1,21 @@
 package dev.lockstep.worker.spi;
 
+import static dev.lockstep.worker.spi.PayaraApi.call;
+import static dev.lockstep.worker.spi.PayaraApi.implement;
+
+import dev.lockstep.worker.spi.PayaraApi.Property;
 import jakarta.transaction.InvalidTransactionException;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
-import jakarta.transaction.TransactionManager;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import javax.naming.InitialContext;
-import javax.naming.NamingException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -25,52 +25,24 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class PayaraInvocation {
-    private static final Optional<Api> API = Api.find();
+    private static final Optional<PayaraApi> API = PayaraApi.find();
 
-    private final Api api;
+    private final PayaraApi api;
     private final Object invocation;
 
-    /** Public members of Payara's {@code InvocationManager} and {@code ComponentInvocation}. */
-    private record Api(Object manager, TransactionManager transactions, Class<?> connectionList, Method current, Method push, Method pop,
-                       Method copy, Property instance, Property transaction, Property connections, Property permissions) {
-        @SuppressWarnings("BanJNDI") // the name is a constant
-        static Optional<Api> find() {
-            Class<?> globals;
-            try {
-                globals = Class.forName("org.glassfish.internal.api.Globals");
-            } catch (ClassNotFoundException onAnotherServer) {
-                return Optional.empty();
-            }
-            try {
-                Class<?> manager = Class.forName("org.glassfish.api.invocation.InvocationManager");
-                Class<?> type = Class.forName("org.glassfish.api.invocation.ComponentInvocation");
-                Class<?> list = Class.forName("org.glassfish.api.invocation.ResourceHandler");
-                return Optional.of(new Api(globals.getMethod("get", Class.class).invoke(null, manager),
-                    InitialContext.doLookup("java:appserver/TransactionManager"), list,
-                    manager.getMethod("getCurrentInvocation"), manager.getMethod("preInvoke", type), manager.getMethod("postInvoke", type),
-                    type.getMethod("clone"), Property.of(type, "Instance", Object.class), Property.of(type, "Transaction", Object.class),
-                    Property.of(type, "ResourceHandler", list), Property.of(type, "TransactionOperationsManager", Object.class)));
-            } catch (ReflectiveOperationException | NamingException e) {
-                // without them, a handler's rows would be stored outside its transaction
-                throw new IllegalStateException("Lockstep cannot give connections their transaction on this version of Payara", e);
-            }
-        }
-    }
-
-    private record Property(Method getter, Method setter) {
-        static Property of(Class<?> owner, String name, Class<?> type) throws NoSuchMethodException {
-            return new Property(owner.getMethod("get" + name), owner.getMethod("set" + name, type));
-        }
-    }
-
-    private PayaraInvocation(Api api, Object invocation) {
+    private PayaraInvocation(PayaraApi api, Object invocation) {
         this.api = api;
         this.invocation = invocation;
     }
 
     /** Empty on another server, and in a thread without a component, whose connections always join its transaction. */
     static Optional<PayaraInvocation> current() {
-        return API.flatMap(api -> Optional.ofNullable(call(api.current(), api.manager())).map(one -> new PayaraInvocation(api, one)));
+        return API.flatMap(api -> Optional.ofNullable(call(api.current, api.manager)).map(one -> new PayaraInvocation(api, one)));
+    }
+
+    /** Passes the invocation of each EJB call in the server to a listener, while its caller's is still current. This cannot be undone. */
+    static void beforeEachEjbCall(Consumer<PayaraInvocation> listener) {
+        API.ifPresent(api -> api.beforeEachEjbCall(call -> listener.accept(new PayaraInvocation(api, call))));
     }
 
     /** Runs code that may end the thread's transaction, in a new invocation of the current component. */
@@ -81,41 +53,56 @@ final class PayaraInvocation {
         });
     }
 
-    /** Runs code in a new invocation of the current component, which has the thread's transaction and no connections yet. */
+    /** Runs code in a {@linkplain #enterNew new invocation}. */
     static void runInNew(Runnable code) {
-        current().ifPresentOrElse(outer -> outer.runInCopy(code), code);
-    }
-
-    private void runInCopy(Runnable code) {
-        Object own = get(api.transaction());
-        // at the return, Payara would enlist the open connections in it again, even if it has ended
-        set(api.transaction(), null);
-        try {
-            new PayaraInvocation(api, Objects.requireNonNull(call(api.copy(), invocation))).run(code);
-        } finally {
-            set(api.transaction(), own);
-        }
-    }
-
-    private void run(Runnable code) {
-        // Payara lists no connections for an invocation without an instance
-        set(api.instance(), code);
-        set(api.connections(), noConnections());
-        set(api.transaction(), ofThread().orElse(null));
-        call(api.push(), api.manager(), invocation);
+        Runnable leave = enterNew();
         try {
             code.run();
         } finally {
-            call(api.pop(), api.manager(), invocation);
+            leave.run();
+        }
+    }
+
+    /** Enters a new invocation of the current component, with the thread's transaction and no connections yet. The result leaves it. */
+    static Runnable enterNew() {
+        return current().map(PayaraInvocation::enterCopy).orElse(() -> { });
+    }
+
+    private Runnable enterCopy() {
+        PayaraInvocation copy = new PayaraInvocation(api, Objects.requireNonNull(call(api.copy, invocation)));
+        // Payara lists no connections for an invocation without an instance
+        copy.set(api.instance, copy);
+        copy.set(api.connections, noConnections());
+        copy.set(api.transaction, ofThread().orElse(null));
+        forgetEndedTransaction();
+        call(api.push, api.manager, copy.invocation);
+        return () -> {
+            copy.forgetEndedTransaction();
+            forgetEndedTransaction();
+            call(api.pop, api.manager, copy.invocation);
+        };
+    }
+
+    /** When another invocation returns to this one, Payara enlists the open connections in its transaction, even if that has ended. */
+    void forgetEndedTransaction() {
+        if (get(api.transaction) instanceof Transaction own && !isOpen(own)) {
+            set(api.transaction, null);
         }
     }
 
     /** Empty if the transaction has ended, and only its callbacks still run. */
     private Optional<Transaction> ofThread() {
         try {
-            int status = api.transactions().getStatus();
-            return status == Status.STATUS_ACTIVE || status == Status.STATUS_MARKED_ROLLBACK
-                ? Optional.of(api.transactions().getTransaction()) : Optional.empty();
+            return Optional.ofNullable(api.transactions.getTransaction()).filter(PayaraInvocation::isOpen);
+        } catch (SystemException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static boolean isOpen(Transaction transaction) {
+        try {
+            int status = transaction.getStatus();
+            return status == Status.STATUS_ACTIVE || status == Status.STATUS_MARKED_ROLLBACK;
         } catch (SystemException e) {
             throw new IllegalStateException(e);
         }
@@ -125,37 +112,78 @@ final class PayaraInvocation {
         return ofThread().isPresent();
     }
 
+    /** Whether it or one of its connections is in a transaction although the thread has none, as in a callback after a commit. */
+    boolean isStale() {
+        return !threadHasTransaction() && (get(api.transaction) != null || api.hasEnlistedConnection(invocation));
+    }
+
+    Optional<ClassLoader> loaderOfComponent() {
+        return Optional.ofNullable(get(api.instance)).map(component -> component.getClass().getClassLoader());
+    }
+
     /** Has this invocation's connections join the thread's transaction, if there is one, until that has ended. */
     void followTransaction() {
         ofThread().ifPresent(transaction -> {
             try {
-                if (!transaction.equals(get(api.transaction()))) {
+                if (!transaction.equals(get(api.transaction))) {
                     // sets the invocation's transaction, and enlists its open connections
-                    api.transactions().resume(api.transactions().suspend());
+                    api.transactions.resume(api.transactions.suspend());
                 }
-                followUntilEnd(transaction);
+                // Payara takes the transaction away before it commits, or not at all
+                aroundCommit(transaction, () -> set(api.transaction, transaction), () -> set(api.transaction, null));
             } catch (SystemException | InvalidTransactionException e) {
                 throw new IllegalStateException(e);
             }
         });
     }
 
-    /** Payara takes the transaction away before it commits, or not at all. Callbacks that are registered later run after this one. */
-    private void followUntilEnd(Transaction transaction) throws SystemException {
-        try {
-            transaction.registerSynchronization(new Synchronization() {
-                @Override
-                public void beforeCompletion() {
-                    set(api.transaction(), transaction);
-                }
+    /**
+     * Has the callbacks of the commit run in an invocation with their transaction, if the container begins one for this EJB call. Payara
+     * reports no begin, but asks for the call's open connections right after it.
+     */
+    void followContainersTransaction() {
+        Object own = get(api.connections);
+        if (own == null) {
+            return;
+        }
+        Optional<Transaction> ofCaller = ofThread();
+        set(api.connections, implement(api.connectionList, (proxy, method, arguments) -> {
+            set(api.connections, own);
+            ofThread().filter(begun -> !ofCaller.equals(Optional.of(begun))).ifPresent(this::enterNewAtCommit);
+            return method.invoke(own, arguments);
+        }));
+    }
 
-                @Override
-                public void afterCompletion(int status) {
-                    set(api.transaction(), null);
-                }
-            });
+    private void enterNewAtCommit(Transaction transaction) {
+        List<Runnable> entered = new ArrayList<>();
+        aroundCommit(transaction, () -> {
+            if (current().filter(caller -> caller.invocation != invocation).isPresent()) {
+                entered.add(enterNew());
+            }
+        }, () -> entered.forEach(Runnable::run));
+    }
+
+    /** Both run before the callbacks that are registered later. Before the commit the interposed ones come last, and after it first. */
+    private void aroundCommit(Transaction transaction, Runnable before, Runnable after) {
+        try {
+            transaction.registerSynchronization(new Callbacks(before, () -> { }));
+            api.registry.registerInterposedSynchronization(new Callbacks(() -> { }, after));
         } catch (RollbackException e) {
             System.getLogger(PayaraInvocation.class.getName()).log(System.Logger.Level.DEBUG, "the transaction can only roll back", e);
+        } catch (SystemException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private record Callbacks(Runnable before, Runnable after) implements Synchronization {
+        @Override
+        public void beforeCompletion() {
+            before.run();
+        }
+
+        @Override
+        public void afterCompletion(int status) {
+            after.run();
         }
     }
 
@@ -164,33 +192,32 @@ final class PayaraInvocation {
         if (!threadHasTransaction()) {
             return code.call();
         }
-        Object own = get(api.transaction());
-        Object connections = get(api.connections());
-        Transaction suspended = api.transactions().suspend();
-        set(api.connections(), noConnections());
+        Object own = get(api.transaction);
+        Object connections = get(api.connections);
+        Transaction suspended = api.transactions.suspend();
+        set(api.connections, noConnections());
         try {
             return code.call();
         } finally {
-            set(api.connections(), connections);
-            api.transactions().resume(suspended);
-            set(api.transaction(), own);
+            set(api.connections, connections);
+            api.transactions.resume(suspended);
+            set(api.transaction, own);
         }
     }
 
     /** Runs code, after which the {@code UserTransaction} is allowed exactly if it was before. */
     @Nullable Object keepingPermissions(Callable<@Nullable Object> code) throws Exception {
-        Object before = get(api.permissions());
+        Object before = get(api.permissions);
         try {
             return code.call();
         } finally {
-            set(api.permissions(), before);
+            set(api.permissions, before);
         }
     }
 
     private Object noConnections() {
         List<Object> open = new ArrayList<>();
-        return Proxy.newProxyInstance(api.connectionList().getClassLoader(), new Class<?>[] {api.connectionList()},
-            (proxy, method, arguments) -> method.getDeclaringClass() == Object.class ? method.invoke(open, arguments) : open);
+        return implement(api.connectionList, (proxy, method, arguments) -> open);
     }
 
     private @Nullable Object get(Property property) {
@@ -199,13 +226,5 @@ final class PayaraInvocation {
 
     private void set(Property property, @Nullable Object value) {
         call(property.setter(), invocation, value);
-    }
-
-    private static @Nullable Object call(Method method, Object owner, @Nullable Object... arguments) {
-        try {
-            return method.invoke(owner, arguments);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

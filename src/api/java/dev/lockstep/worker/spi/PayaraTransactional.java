@@ -22,6 +22,8 @@ import java.io.Serializable;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +45,7 @@ public class PayaraTransactional implements Extension {
         List.of(Lockstep.class.getName(), MessageHandler.class.getPackageName() + ".", "jakarta.jms.");
 
     // the container may discover types in several threads
+    private final Set<ClassLoader> loaders = ConcurrentHashMap.newKeySet();
     private volatile boolean usesMessaging;
 
     /** For the container only. */
@@ -64,8 +67,11 @@ public class PayaraTransactional implements Extension {
 
     void noteType(@Observes ProcessAnnotatedType<?> event) {
         AnnotatedType<?> type = event.getAnnotatedType();
-        if (!usesMessaging && !isOfServer(type.getJavaClass()) && usedTypes(type).map(Type::getTypeName)
-                .anyMatch(name -> MESSAGING.stream().anyMatch(name::contains))) {
+        if (isOfServer(type.getJavaClass())) {
+            return;
+        }
+        Optional.ofNullable(type.getJavaClass().getClassLoader()).ifPresent(loaders::add);
+        if (!usesMessaging && usedTypes(type).map(Type::getTypeName).anyMatch(name -> MESSAGING.stream().anyMatch(name::contains))) {
             usesMessaging = true;
         }
     }
@@ -81,8 +87,10 @@ public class PayaraTransactional implements Extension {
                 .flatMap(callable -> callable.getParameters().stream()).map(parameter -> parameter.getBaseType())).flatMap(some -> some);
     }
 
-    void keepInterceptorsIfUsed(@Observes AfterTypeDiscovery discovery) {
-        if (!usesMessaging) {
+    void applyIfUsed(@Observes AfterTypeDiscovery discovery) {
+        if (usesMessaging) {
+            PayaraEjbs.include(loaders);
+        } else {
             INTERCEPTORS.forEach(discovery.getInterceptors()::remove);
         }
     }
@@ -116,7 +124,12 @@ public class PayaraTransactional implements Extension {
                 return call.proceed();
             }
             call.getContextData().put(BEGINS, !invocation.get().threadHasTransaction());
-            return invocation.get().keepingPermissions(call::proceed);
+            Runnable leave = invocation.get().isStale() ? PayaraInvocation.enterNew() : () -> { };
+            try {
+                return invocation.get().keepingPermissions(call::proceed);
+            } finally {
+                leave.run();
+            }
         }
     }
 

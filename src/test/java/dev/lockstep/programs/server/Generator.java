@@ -28,7 +28,9 @@ final class Generator {
         /** A connection is open that belongs to this transaction, or like this place to none. */
         HOLDS_CONNECTION,
         COMPLETING,
-        /** In an observer whose transaction has ended. */
+        /** JPA is flushing this transaction, or may have done so for the last time, so its entity managers must not be used. */
+        FLUSHING,
+        /** In a callback whose transaction has ended. */
         COMPLETED
     }
 
@@ -86,7 +88,8 @@ final class Generator {
             words.addAll(Collections.nCopies(facts.contains(Fact.HOLDS_CONNECTION) ? 12 : 4, Word.USER_TRANSACTION));
         }
         if (facts.contains(Fact.IN_TRANSACTION) && !facts.contains(Fact.COMPLETING)) {
-            words.addAll(List.of(Word.BEFORE_COMPLETION, Word.AFTER_SUCCESS, Word.AFTER_FAILURE));
+            words.addAll(List.of(Word.BEFORE_COMPLETION, Word.AFTER_SUCCESS, Word.AFTER_FAILURE, Word.SYNCHRONIZATION,
+                Word.AFTER_COMPLETION, Word.HIBERNATE_LISTENER, Word.ECLIPSELINK_LISTENER));
         }
         return words;
     }
@@ -112,7 +115,11 @@ final class Generator {
             case EJB_NOT_SUPPORTED -> replace(facts, kept);
             case NOT_SUPPORTED -> replace(facts, mayBegin ? Set.of(Fact.MAY_USE_USER_TRANSACTION) : Set.of());
             case BEFORE_COMPLETION -> replace(facts, kept, Fact.IN_TRANSACTION, Fact.COMPLETING);
-            case AFTER_SUCCESS, AFTER_FAILURE -> replace(facts, kept, Fact.COMPLETED);
+            case SYNCHRONIZATION -> replace(facts, kept, Fact.IN_TRANSACTION, Fact.COMPLETING, Fact.FLUSHING);
+            // any later method may flush
+            case HIBERNATE_LISTENER, ECLIPSELINK_LISTENER ->
+                replace(facts, kept, Fact.IN_TRANSACTION, Fact.COMPLETING, Fact.FLUSHING, Fact.IN_TRANSACTIONAL_METHOD);
+            case AFTER_SUCCESS, AFTER_FAILURE, AFTER_COMPLETION -> replace(facts, kept, Fact.COMPLETED);
             default -> { }
         }
         return facts;
@@ -125,7 +132,7 @@ final class Generator {
 
     private Statement twins(Set<Fact> facts) {
         List<Word> rows = new ArrayList<>(List.of(Word.JDBC));
-        if (facts.contains(Fact.IN_TRANSACTION)) {
+        if (facts.contains(Fact.IN_TRANSACTION) && !facts.contains(Fact.FLUSHING)) {
             rows.addAll(List.of(Word.HIBERNATE, Word.ECLIPSELINK));
         }
         if (facts.contains(Fact.HOLDS_CONNECTION)) {

@@ -56,11 +56,26 @@ interface ProgramCases {
     }
 
     @Test
-    default void theRowsOfAnObserverBeforeCompletionBelongToItsTransaction() {
-        application().assertObey(Stream.of("", "rollback_only").map("before_completion { twins { jdbc apply } %s }"::formatted)
-            .flatMap(text -> Stream.concat(Stream.of(Program.of(Entry.MESSAGE_DRIVEN_BEAN, text), Program.of(Entry.HANDLER, text)),
-                Stream.of("user_transaction { %s }", "required { %s }", "ejb_required { %s }", "required { ejb_requires_new { %s } }")
-                    .map(outer -> Program.of(Entry.SERVLET, outer.formatted(text))))).toList());
+    default void theRowsOfACallbackDuringTheCommitBelongToItsTransaction() {
+        application().assertObey(Stream.of("before_completion", "synchronization", "hibernate_listener", "eclipselink_listener")
+            .flatMap(callback -> Stream.of("", "rollback_only").map((callback + " { twins { jdbc apply } %s }")::formatted))
+            .flatMap(ProgramCases::inEachTransaction).toList());
+    }
+
+    @Test
+    default void aTransactionInAfterCompletionLeavesTheCallersAlone() {
+        application().assertObey(Stream.of("requires_new", "ejb_requires_new", "ejb_requires_new requires_new")
+            .map("twins { jdbc jms } after_completion { %s { twins { jdbc apply } } }"::formatted)
+            .flatMap(ProgramCases::inEachTransaction).toList());
+    }
+
+    private static Stream<Program> inEachTransaction(String text) {
+        return Stream.concat(Stream.of(Program.of(Entry.MESSAGE_DRIVEN_BEAN, text), Program.of(Entry.HANDLER, text)),
+            Stream.of("user_transaction { %s }", "required { %s }", "ejb_required { %s }", "required { ejb_requires_new { %s } }",
+                "ejb_required { connection { ejb_requires_new { %s } twins { held apply } } twins { jdbc apply } throw }",
+                "connection { required { %s } user_transaction { twins { held apply } } }",
+                "connection { user_transaction { %s } user_transaction { twins { held apply } } }")
+                .map(outer -> Program.of(Entry.SERVLET, outer.formatted(text))));
     }
 
     @Test

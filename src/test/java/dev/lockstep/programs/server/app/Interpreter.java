@@ -8,6 +8,7 @@ import dev.lockstep.worker.spi.HandlerContext;
 import jakarta.jms.JMSContext;
 import jakarta.persistence.EntityManager;
 import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
 import jakarta.transaction.UserTransaction;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -84,6 +85,10 @@ final class Interpreter {
             case BEFORE_COMPLETION -> fire(Boundaries.BeforeCompletion::new, body, current);
             case AFTER_SUCCESS -> fire(Boundaries.AfterSuccess::new, body, books.none());
             case AFTER_FAILURE -> fire(Boundaries.AfterFailure::new, body, books.none());
+            case SYNCHRONIZATION -> register(() -> runQuietly(body, current, null), () -> { });
+            case AFTER_COMPLETION -> register(() -> { }, () -> runQuietly(body, books.none(), null));
+            case HIBERNATE_LISTENER -> container.hibernate.persist(Row.withListener(() -> runQuietly(body, current, null)));
+            case ECLIPSELINK_LISTENER -> container.eclipseLink.persist(Row.withListener(() -> runQuietly(body, current, null)));
             case CONNECTION -> {
                 try (Connection connection = container.database.getConnection()) {
                     run(body, current, connection);
@@ -143,6 +148,20 @@ final class Interpreter {
     /** CDI only logs the failure of a transactional observer. */
     private void fire(Function<Runnable, Object> event, List<Statement> body, Transaction transaction) {
         container.events.fire(event.apply(() -> runQuietly(body, transaction, null)));
+    }
+
+    private void register(Runnable before, Runnable after) {
+        container.registry.registerInterposedSynchronization(new Synchronization() {
+            @Override
+            public void beforeCompletion() {
+                before.run();
+            }
+
+            @Override
+            public void afterCompletion(int status) {
+                after.run();
+            }
+        });
     }
 
     private void runQuietly(List<Statement> body, Transaction transaction, Connection held) {

@@ -2,7 +2,9 @@ package dev.lockstep.programs.server.app;
 
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
+import jakarta.persistence.PostPersist;
 import jakarta.persistence.Table;
+import java.util.UUID;
 
 /** The twin of a message. */
 @Entity(name = "Twin")
@@ -10,6 +12,7 @@ import jakarta.persistence.Table;
 public class Row {
     @Id
     private String id;
+    private transient Runnable listener = () -> { };
 
     protected Row() {
         // for JPA
@@ -17,5 +20,17 @@ public class Row {
 
     Row(String id) {
         this.id = id;
+    }
+
+    /** A row that is no twin, and runs code when it is flushed. */
+    static Row withListener(Runnable listener) {
+        Row row = new Row(UUID.randomUUID().toString());
+        row.listener = listener;
+        return row;
+    }
+
+    @PostPersist
+    void inserted() {
+        listener.run();
     }
 }

@@ -18,6 +18,11 @@ public enum Word {
     AFTER_SUCCESS("fire(AFTER_SUCCESS, () -> {", "});"),
     AFTER_FAILURE("fire(AFTER_FAILURE, () -> {", "});"),
 
+    SYNCHRONIZATION("registerBeforeCompletion(() -> {", "});"),
+    AFTER_COMPLETION("registerAfterCompletion(() -> {", "});"),
+    HIBERNATE_LISTENER("hibernate.persist(withPostPersist(() -> {", "}));"),
+    ECLIPSELINK_LISTENER("eclipseLink.persist(withPostPersist(() -> {", "}));"),
+
     CONNECTION("try (Connection held = dataSource.getConnection()) {", "}"),
     TRY("try {", "} catch (RuntimeException ignored) { }"),
     /** Holds a row and a message with the same id. */
