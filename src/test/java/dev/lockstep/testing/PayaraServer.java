@@ -63,9 +63,10 @@ public final class PayaraServer {
         ofDomain("restart-domain");
     }
 
-    /** Changes the size of the pool, which takes a restart. */
+    /** Changes the size of the pool, which takes a restart. A second run of the script must keep it. */
     public void resizePool(int connections) {
         asadmin("create-system-properties", "lockstep.pool.max=" + connections);
+        run(scripts.resolve("server.asadmin"));
         restart();
     }
 
