@@ -83,9 +83,8 @@ paths:
       description: >-
         Creates the queue and registers the group if they are new. Skips partitions that another worker of the group has leased. If the
         database connection breaks during the commit, the lease is released and the pop gets 503 `outcome_unknown`. A pop that was already
-        waiting goes on waiting instead, unless it has `autoAck`. On a work queue, a released job goes first. With the default priority, so
-        does one that has lost its lease or failed without a back-off. If an urgent job waits behind hundreds of thousands with a low
-        priority, the first pop can take seconds, or return nothing.
+        waiting goes on waiting instead, unless it has `autoAck`. A work queue delivers higher priorities first. Within a priority, a job
+        that was released or has lost its lease goes first (docs/work-queues.md).
       parameters:
         - {$ref: '#/components/parameters/query.consumerGroup'}
         - {$ref: '#/components/parameters/query.batch'}
@@ -4243,7 +4242,7 @@ components:
         queueStatus: {type: [string, 'null'], description: The status for queue mode alone}
         busStatus:
           type: object
-          description: How many of the groups with a position on its partition have settled it
+          description: How many named groups with a position on its partition have settled it
           properties: {consumedBy: {type: integer}, totalGroups: {type: integer}}
         queuePath: {type: string}
         namespace: {type: string}

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class HttpPageTest {
-    private static final Pattern HEADING = Pattern.compile("(?m)^### ([A-Z]+ /\\S*)$");
+    private static final Pattern HEADING = Pattern.compile("(?m)^(?:### |- `)([A-Z]+ /[^\\s`]*)`?$");
 
     @Test
     void listsEachRouteOnce() {

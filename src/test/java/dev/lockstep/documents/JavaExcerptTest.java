@@ -21,7 +21,7 @@ class JavaExcerptTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"README.md", "docs/java.md", "docs/workers.md", "docs/recipes.md", "docs/retries.md", "docs/client.md",
-        "docs/messages.md", "docs/spring.md", "docs/stopping.md", "docs/testing.md", "docs/tutorial.md", "docs/work-queues.md",
+        "docs/messages.md", "docs/spring.md", "docs/stopping.md", "docs/testing.md", "docs/spring-reference.md", "docs/work-queues.md",
         "docs/payload-changes.md"})
     void everyExcerptIsTested(String document) throws IOException {
         List<String> excerpts = EXCERPT.matcher(Files.readString(Path.of(document))).results().map(JavaExcerptTest::text).toList();

@@ -124,7 +124,7 @@ class SqlExamplesIT {
         Matcher script = Pattern.compile("(?s)lockstep: \\{condition: service_healthy}.*- \\|\n(.*?\n +END)\n")
             .matcher(Files.readString(Path.of("server-config/compose.yaml")));
         assertTrue(script.find(), "the script waits for Lockstep's schema");
-        assertEquals(grants(Files.readString(Path.of("docs/spring-production.md"))), grants(script.group(1)));
+        assertEquals(grants(Files.readString(Path.of("docs/production.md"))), grants(script.group(1)));
         Programs.assertSucceeds("env", "PGHOST=localhost", "PGPORT=" + database.port(), "PGDATABASE=" + database.name(), "PGUSER=postgres",
             "PGPASSWORD=" + database.password(), "APP_PASSWORD=" + password,
             "sh", "-c", script.group(1).stripIndent().replaceAll("\\bapp\\b", role));

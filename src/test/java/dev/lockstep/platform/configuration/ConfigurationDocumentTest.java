@@ -49,8 +49,9 @@ class ConfigurationDocumentTest {
     private static String row(Setting setting) {
         String aliases = setting.aliases().stream().map(alias -> "`" + alias + "`").collect(Collectors.joining(", "));
         String fallback = setting.shape().fallback();
-        return Stream.of("`" + setting.property() + "`", "`" + setting.environmentVariable() + "`", aliases, setting.shape().unit(),
-                        fallback.isEmpty() ? "" : "`" + fallback + "`", setting.shape().range(), setting.effect())
+        String range = setting.shape().range().replaceFirst("^(any text|true, false)$", "");
+        return Stream.of("`" + setting.property() + "`", "`" + setting.environmentVariable() + "`", aliases,
+                        fallback.isEmpty() ? "" : "`" + fallback + "`", range, setting.effect())
                 .map(cell -> cell.isEmpty() ? " " : " " + cell + " ")
                 .collect(Collectors.joining("|", "|", "|"));
     }

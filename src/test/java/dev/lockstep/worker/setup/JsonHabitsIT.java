@@ -25,7 +25,7 @@ import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
 
-/** An application that uses JSON-P and JSON-B, and follows docs/java.md. */
+/** An application that uses JSON-P and JSON-B, and follows docs/payload-changes.md. */
 @ArquillianTest
 class JsonHabitsIT extends SetupCase {
     private static final String KEEP_JSON_B = """
