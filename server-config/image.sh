@@ -13,7 +13,8 @@ cp -R "$server/." "$target/"
 mkdir -p "$target/standalone/deployments"
 cp "$war" "$target/standalone/deployments/lockstep.war"
 cp "$here/environment.sh" "$here/image/lockstep" "$here/image/healthcheck" "$target/bin/"
-# the build leaves the launcher beside the application
+# the build leaves the resource adapter and the launcher beside the application
+cp "$(dirname "$war")/lockstep-jms.rar" "$target/"
 mkdir -p "$target/launcher"
 cp "$(dirname "$war")"/launcher/*.jar "$(dirname "$war")/lockstep-classes.jar" "$target/launcher/"
 cp "$here/../src/run/bin/lockstep" "$target/bin/launcher"

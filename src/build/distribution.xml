@@ -16,7 +16,6 @@
       <directory>${server.directory}/bin</directory><outputDirectory>bin</outputDirectory>
       <excludes><exclude>*.bat</exclude><exclude>*.ps1</exclude><exclude>systemd/**</exclude></excludes>
     </fileSet>
-    <fileSet><directory>${top.directory}/src/wildfly/module</directory><outputDirectory>modules/dev/lockstep/jms/main</outputDirectory></fileSet>
     <fileSet><directory>${top.directory}/src/wildfly/installer</directory><outputDirectory>installer/dev/lockstep/install/main</outputDirectory></fileSet>
     <fileSet><directory>${top.directory}/src/run/bin</directory><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode></fileSet>
     <fileSet><directory>${output.directory}/launcher</directory><outputDirectory>launcher</outputDirectory><fileMode>0644</fileMode></fileSet>
@@ -37,7 +36,6 @@
     <file><source>${top.directory}/server-config/image/healthcheck</source><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode></file>
     <file><source>${top.directory}/server-config/environment.sh</source><outputDirectory>bin</outputDirectory></file>
     <file><source>${output.directory}/lockstep-jms.rar</source></file>
-    <file><source>${output.directory}/lockstep-wildfly.jar</source><outputDirectory>modules/dev/lockstep/jms/main</outputDirectory></file>
     <!-- a Maven repository -->
     <file>
       <source>${top.directory}/src/bom/${module.target}/flat.pom</source>

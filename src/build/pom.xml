@@ -13,7 +13,6 @@
     <!-- an earlier phase, because profiles move the clean plugin behind the others -->
     <stale-server.phase>prepare-package</stale-server.phase>
     <provision.phase>package</provision.phase>
-    <adapter.phase>${distribution.phase}</adapter.phase>
 
     <!-- newer than WildFly's own: see jboss-overridden-artifacts -->
     <version.bouncycastle>1.87</version.bouncycastle>
@@ -79,6 +78,16 @@
             </configuration>
           </execution>
           <execution>
+            <id>jms-module</id><phase>prepare-package</phase><goals><goal>copy-dependencies</goal></goals>
+            <configuration>
+              <includeArtifactIds>lockstep-wildfly</includeArtifactIds>
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
+              <overWriteSnapshots>true</overWriteSnapshots>
+              <outputDirectory>${project.build.directory}/server-content/modules/dev/lockstep/jms/main</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
             <id>libraries</id><phase>prepare-package</phase><goals><goal>copy-dependencies</goal></goals>
             <configuration>
               <includeArtifactIds>lockstep-api,lockstep-client,lockstep-jms,lockstep-spring-boot-starter,lockstep-testkit,lockstep-wildfly</includeArtifactIds>
@@ -102,7 +111,7 @@
               <elseValue>false</elseValue>
               <fileSet>
                 <directory>${top.directory}</directory>
-                <includes><include>pom.xml</include><include>src/build/pom.xml</include><include>src/build/archive.cli</include><include>server-config/**</include></includes>
+                <includes><include>pom.xml</include><include>src/build/pom.xml</include><include>src/build/*.cli</include><include>server-config/**</include></includes>
                 <outputDirectory>${server.directory}</outputDirectory>
                 <mapper><type>merge</type><to>.lockstep-ready</to></mapper>
               </fileSet>
@@ -134,12 +143,14 @@
           </feature-packs>
           <galleon-options>
             <!--
-              The fork of JSTL that WildFly names is not on Maven Central; the original is. All other lines replace a library that has security
-              updates. An artifact has its own version where that of its family is not available.
+              The fork of JSTL that WildFly names is not on Maven Central; the original is. Nor is its version of artemis-wildfly-integration.
+              All other lines replace a library that has security updates.
+              An artifact has its own version where that of its family is not available.
               docs/security.md says why OpenTelemetry and Mime4j stay.
             -->
             <jboss-overridden-artifacts>
               org.glassfish.web:jakarta.servlet.jsp.jstl:3.0.1::jar|
+              org.jboss.activemq.artemis.integration:artemis-wildfly-integration:2.0.7.Final::jar|
               com.fasterxml.jackson.core:jackson-annotations:2.21::jar|
               com.fasterxml.jackson.core:jackson-core:${version.jackson}::jar|
               com.fasterxml.jackson.core:jackson-databind:${version.jackson}::jar|
@@ -212,6 +223,7 @@
             <layer>ee-security</layer>
             <layer>jsf</layer>
             <layer>mail</layer>
+            <layer>messaging-activemq</layer>
             <layer>management</layer>
             <layer>logging</layer>
             <layer>microprofile-config</layer>
@@ -229,6 +241,8 @@
                 <script>${top.directory}/server-config/lockstep.cli</script>
                 <script>${top.directory}/server-config/dedicated-server.cli</script>
                 <script>${project.basedir}/archive.cli</script>
+                <script>${top.directory}/server-config/jms.cli</script>
+                <script>${project.basedir}/archive-jms.cli</script>
               </scripts>
               <java-opts><java-opt>-XX:TieredStopAtLevel=1</java-opt><java-opt>-XX:+UseSerialGC</java-opt></java-opts>
             </packaging-script>
@@ -253,7 +267,10 @@
             <id>modules</id><phase>prepare-package</phase><goals><goal>copy-resources</goal></goals>
             <configuration>
               <outputDirectory>${project.build.directory}/server-content/modules</outputDirectory>
-              <resources><resource><directory>../../server-config/modules</directory></resource></resources>
+              <resources>
+                <resource><directory>../../server-config/modules</directory></resource>
+                <resource><directory>../wildfly/module</directory><targetPath>dev/lockstep/jms/main</targetPath></resource>
+              </resources>
             </configuration>
           </execution>
           <execution>
@@ -288,15 +305,17 @@
         </configuration>
         <executions>
           <execution>
-            <id>adapter-classes</id><phase>${adapter.phase}</phase><goals><goal>single</goal></goals>
+            <id>adapter-classes</id><phase>package</phase><goals><goal>single</goal></goals>
             <configuration>
+              <skipAssembly>false</skipAssembly>
               <descriptors><descriptor>adapter-classes.xml</descriptor></descriptors>
               <finalName>lockstep</finalName>
             </configuration>
           </execution>
           <execution>
-            <id>adapter</id><phase>${adapter.phase}</phase><goals><goal>single</goal></goals>
+            <id>adapter</id><phase>package</phase><goals><goal>single</goal></goals>
             <configuration>
+              <skipAssembly>false</skipAssembly>
               <descriptors><descriptor>adapter.xml</descriptor></descriptors>
               <finalName>lockstep-jms</finalName>
               <appendAssemblyId>false</appendAssemblyId>
@@ -343,7 +362,6 @@
       <properties>
         <stale-server.phase>none</stale-server.phase>
         <provision.phase>none</provision.phase>
-        <adapter.phase>package</adapter.phase>
       </properties>
       <build>
         <plugins>

@@ -6,6 +6,7 @@
   </resources>
   <dependencies>
     <module name="java.management"/>
+    <module name="java.naming"/>
     <module name="java.xml"/>
     <module name="jakarta.jms.api"/>
     <module name="org.jboss.as.controller"/>

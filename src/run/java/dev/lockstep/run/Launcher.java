@@ -126,6 +126,8 @@ public final class Launcher {
             throw new IllegalStateException("Stopped before the server had started");
         }
         folder.forgetLastRun(home);
+        folder.provideAdapter(build == null ? home.resolve(ServerFolder.ADAPTER)
+            : Path.of(System.getProperty("launcher.war")).resolveSibling(ServerFolder.ADAPTER));
         if (postgres == null && settings.flag(Setting.EMBEDDED) && !settings.namesADatabase()) {
             LocalPostgres embedded = new LocalPostgres(Path.of(settings.text(Setting.DATA_DIR)),
                 (int) settings.number(Setting.EMBEDDED_PORT), (int) (settings.number(Setting.POOL_MAX) + SPARE_CONNECTIONS));

@@ -46,6 +46,7 @@ final class ServerCommand {
         "-Djdk.serialFilter=maxbytes=10485760;maxdepth=128;maxarray=100000;maxrefs=300000",
         "-Djboss.as.management.blocking.timeout=" + START_SECONDS,
         "-Dlauncher.start-timeout=" + START_SECONDS,
+        "-Dlauncher.adapters=true",
         LoginModule.OPTION,
         // seconds for the calls that run when the server stops
         "-Dorg.wildfly.sigterm.suspend.timeout=30",

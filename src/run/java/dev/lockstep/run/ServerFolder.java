@@ -18,6 +18,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ServerFolder implements Closeable {
     private static final long ORPHAN_STOP_NANOS = TimeUnit.SECONDS.toNanos(60);
+    static final String ADAPTER = "lockstep-jms.rar";
 
     private final Path path;
     private final boolean temporary;
@@ -88,6 +89,20 @@ final class ServerFolder implements Closeable {
 
     void deploy(Path war) throws IOException {
         copy(war, application(""));
+    }
+
+    /**
+     * Puts the resource adapter where archive-jms.cli looks for it. A configuration without messaging ignores that folder, and a folder
+     * mounted on {@code deployments} does not hide it.
+     */
+    void provideAdapter(Path archive) throws IOException {
+        Path adapters = path.resolve("tmp/adapters");
+        FileUtils.deleteDirectory(adapters.toFile());
+        Files.createDirectories(adapters);
+        // WildFly does not boot with two deployments of one name
+        if (!Files.exists(path.resolve("deployments").resolve(ADAPTER))) {
+            copy(archive, adapters.resolve(ADAPTER));
+        }
     }
 
     void forgetLastRun(Path home) throws IOException {

@@ -14,6 +14,7 @@ import dev.lockstep.host.RealmLogins;
 import dev.lockstep.host.StockComparison;
 import dev.lockstep.host.Visitor;
 import dev.lockstep.host.WebApplications;
+import dev.lockstep.jms.ArchiveMessaging;
 import dev.lockstep.platform.health.StopNotice;
 import dev.lockstep.testing.Distribution;
 import dev.lockstep.testing.Folders;
@@ -65,6 +66,11 @@ class DistributionIT {
     @AfterEach
     void cleanUp() throws InterruptedException, IOException {
         end();
+        keepOnlyLockstep();
+    }
+
+    /** As in a folder of deployments that was made for an earlier release, and is mounted. */
+    private void keepOnlyLockstep() throws IOException {
         try (Stream<Path> files = Files.list(home.resolve("standalone/deployments"))) {
             files.filter(file -> !file.getFileName().toString().startsWith("lockstep.war")).forEach(Folders::delete);
         }
@@ -81,7 +87,9 @@ class DistributionIT {
     @Test
     void runsTheStepOfTheTutorialAndSendsClientsAwayBeforeItStops() throws Exception {
         addApplications();
-        Process launcher = start("served", Map.of("LOCKSTEP_STOP_DELAY_S", "600", "LOCKSTEP_STATEMENT_TIMEOUT_MS", "45000"));
+        ArchiveMessaging.addApplications(home.resolve("standalone/deployments"));
+        Process launcher = start("served", Map.of("LOCKSTEP_STOP_DELAY_S", "600", "LOCKSTEP_STATEMENT_TIMEOUT_MS", "45000",
+            "LOCKSTEP_JMS_ALLOWED_CLASSES", ArchiveMessaging.ALLOWED_CLASSES));
         assertStartsTheDatabaseFirst(launcher);
         await().failFast(() -> !launcher.isAlive()).until(() -> Files.exists(home.resolve("standalone/deployments/lockstep.war.deployed")));
         await().until(() -> http.get("/health").status() == 200);
@@ -109,6 +117,9 @@ class DistributionIT {
                 () -> assertWarnsOf(home.resolve("served.log"), "ROOT.war cannot be reached.*LOCKSTEP_CONTEXT_ROOT.*"),
                 () -> HostRules.assertHold(visitor), new IgnoredProtection(management, visitor)::assertFailsTheDeployment,
                 () -> comparison.assertLimitsJson(10 << 20));
+            ArchiveMessaging messaging = new ArchiveMessaging(http, management);
+            assertAll(messaging::assertRunsBeans, messaging::assertLeavesAnOwnClientAlone,
+                () -> messaging.assertLikeABroker(embeddedDatabase()), messaging::assertOnlyItsUsersDependOnIt);
         }
         RealmLogins.assertFollowTheUsersFile(visitor, home.resolve("standalone/configuration"));
 
@@ -201,7 +212,12 @@ class DistributionIT {
         assertDoesNotThrow(() -> new Socket("localhost", databasePort).close());
     }
 
-    private void addApplications() {
+    private TestDatabase embeddedDatabase() throws IOException {
+        return TestDatabase.at(databasePort, Files.readString(home.resolve(".lockstep-data/password")).strip());
+    }
+
+    private void addApplications() throws IOException {
+        keepOnlyLockstep();
         Stream.of(WebApplications.compared(), WebApplications.demanding(), WebApplications.bundling(), List.of(WebApplications.module()))
             .flatMap(List::stream).forEach(application -> WebApplications.write(application, home.resolve("standalone/deployments")));
     }
@@ -228,7 +244,7 @@ class DistributionIT {
                 request.get("enabled").set(true);
             }, "deployment", "inbox.war"));
         }
-        assertEquals(1, Files.readAllLines(log).stream().filter(line -> line.matches(".*inbox.war uses .*Messaging.*OIDC.*")).count());
+        assertEquals(1, Files.readAllLines(log).stream().filter(line -> line.matches(".*inbox.war uses the login method OIDC.*")).count());
     }
 
     /** As during a start. Lockstep's clients must retry, although ROOT.war now gets their requests. */

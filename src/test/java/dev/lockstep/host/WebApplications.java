@@ -102,7 +102,7 @@ public final class WebApplications {
         return application.addAsLibraries(ofServer("jakarta\\.security\\.enterprise|nimbus-jose-jwt"));
     }
 
-    private static File[] ofServer(String names) {
+    public static File[] ofServer(String names) {
         try (Stream<Path> files = Files.walk(Path.of(System.getProperty("test.server.home"), "modules"))) {
             return files.map(Path::toFile).filter(file -> file.getName().matches("(" + names + ")-.*\\.jar")).toArray(File[]::new);
         } catch (IOException e) {

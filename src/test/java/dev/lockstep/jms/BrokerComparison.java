@@ -53,6 +53,12 @@ public record BrokerComparison(Http applications, TestDatabase database) {
             .addAsResource(new StringAsset(UNIT), "META-INF/persistence.xml");
     }
 
+    /** The same for a stock WildFly and for the archive. */
+    public static WebArchive forWildFly() {
+        return archive().addAsWebInfResource("habits/jboss-ejb3.xml", "jboss-ejb3.xml")
+            .addAsWebInfResource("habits/jboss-web.xml", "jboss-web.xml");
+    }
+
     /** Must precede the deployment. */
     public void createTable() {
         database.execute("create table public.habit_effect (id bigserial primary key, habit text, body text)");

@@ -12,6 +12,7 @@ import dev.lockstep.testing.Installation;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.StockWildFly;
 import java.io.IOException;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,6 +50,14 @@ interface LeavingArtemis {
         ./pooled-connection-factory=broker:write-attribute(name=entries,value=[java:/JmsXA,java:/jms/team])
         /subsystem=ee/service=default-bindings:write-attribute(name=jms-connection-factory,value=java:/JmsXA)
         /subsystem=ejb3:write-attribute(name=default-resource-adapter-name,value=broker)""";
+    /** What {@link BrokerComparison} needs, apart from its queues. */
+    String HABITS = """
+        data-source add --name=habits --jndi-name=java:/jdbc/habits --driver-name=driver.jar --user-name=postgres --password=%s \
+        --connection-url=jdbc:postgresql://127.0.0.1:%d/postgres
+        cd /subsystem=messaging-activemq/server=default
+        ./pooled-connection-factory=habits:add(connectors=[in-vm],entries=[java:/jms/habits/factory],transaction=xa)
+        ./connection-factory=local:add(connectors=[in-vm],entries=[java:/jms/habits/local])
+        ./connection-factory=identified:add(connectors=[in-vm],entries=[java:/jms/habits/identified],client-id=server-client)""";
     String DATA_SOURCE = "--data-source=java:/jdbc/team";
 
     StockWildFly wildFly();
@@ -58,9 +67,7 @@ interface LeavingArtemis {
     @Order(1)
     default void checksAndStopsBeforeAnyChange() throws Exception {
         server().database().execute("create table public.team_order (body text, provider text)");
-        Path driver = Path.of(Driver.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-        server().administer("deploy --name=driver.jar --runtime-name=driver.jar " + driver,
-            SET_UP.formatted(server().database().password(), server().database().port()));
+        server().administer(deployingTheDriver(), SET_UP.formatted(server().database().password(), server().database().port()));
         wildFly().reload();
         wildFly().deploy(team());
         wildFly().deploy(crowd());
@@ -72,7 +79,7 @@ interface LeavingArtemis {
             "STOP     team.war uses the XA data source java:/jdbc/team", "Add --data-source=java:/jdbc/team",
             "STOP     crowd.war uses the data source java:jboss/datasources/ExampleDS",
             "STOP     The 10 message-driven beans need 43 database connections, and the pool has 32", "LOCKSTEP_POOL_MAX=43",
-            "STOP     strict.war declares java:app/factory with [clientId]",
+            "STOP     strict.war declares java:app/factory with [password]",
             "java:jboss/DefaultJMSConnectionFactory, java:/jms/team will stand for java:/jms/lockstep",
             "Remote clients that look up java:jboss/exported/jms/RemoteConnectionFactory",
             "max-delivery-attempts=3: set the queue's option retryLimit=2", "1 message waits in Artemis' queue orders");
@@ -126,14 +133,40 @@ interface LeavingArtemis {
         send("back");
         server().administer(commandsOfTheGuide(2));
         awaitOrders("back Artemis", "early Lockstep", "late Artemis", "switched Lockstep");
+        wildFly().execute("remove", request -> { }, "subsystem", "messaging-activemq", "jms-bridge", "orders");
+        wildFly().undeploy("team.war");
+    }
+
+    /** Also runs without the tests before it, and then makes the switch that all later tests need. */
+    @Test
+    @Order(5)
+    default void anApplicationHasTheSameEffectsAfterTheSwitch() throws URISyntaxException {
+        BrokerComparison comparison = new BrokerComparison(wildFly().applications(), server().database());
+        comparison.createTable();
+        server().administer(deployingTheDriver(), HABITS.formatted(server().database().password(), server().database().port()),
+            BrokerComparison.QUEUES.stream().map("./jms-queue=habits_%1$s:add(entries=[java:/jms/habits/%1$s])"::formatted)
+                .collect(Collectors.joining("\n")));
+        wildFly().deploy(BrokerComparison.forWildFly());
+        try {
+            assertEquals("ActiveMQ", comparison.provider(BrokerComparison.LOCAL_FACTORY));
+            comparison.assertEffects();
+
+            server().installer("--jms=default", "--data-source=java:/jdbc/habits").assertEnded(0);
+
+            assertEquals("Lockstep", comparison.provider(BrokerComparison.LOCAL_FACTORY));
+            comparison.assertEffects();
+        } finally {
+            wildFly().undeploy("habits.war");
+        }
     }
 
     @Test
     @Tag("release")
-    @Order(5)
+    @Order(6)
     default void takesThePlaceOfASeparateBroker() {
-        server().administer("/subsystem=messaging-activemq/jms-bridge=orders:remove",
-            SEPARATE_BROKER.formatted(wildFly().applicationsPort()));
+        server().installer("--jms=artemis").assertEnded(0, "connection-definitions=lockstep-for-identified will be removed");
+        wildFly().deploy(team());
+        server().administer(SEPARATE_BROKER.formatted(wildFly().applicationsPort()));
 
         server().installer("--jms=default", DATA_SOURCE).assertEnded(0, "the separate broker at localhost:" + wildFly().applicationsPort(),
             "java:/JmsXA, java:/jms/team will stand for java:/jms/lockstep", "All 4 deployments run", "is the default provider");
@@ -146,6 +179,13 @@ interface LeavingArtemis {
 
     private ServerProcess server() {
         return wildFly().server();
+    }
+
+    private static String deployingTheDriver() throws URISyntaxException {
+        return """
+            if (outcome != success) of /deployment=driver.jar:read-resource
+              deploy --name=driver.jar --runtime-name=driver.jar %s
+            end-if""".formatted(Path.of(Driver.class.getProtectionDomain().getCodeSource().getLocation().toURI()));
     }
 
     /** After each start of the server, its bean waits for {@link #deliver}. */

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jboss.as.controller.client.ModelControllerClient;
 import org.jboss.dmr.ModelNode;
+import org.jboss.shrinkwrap.api.Archive;
+import org.jboss.shrinkwrap.api.exporter.ZipExporter;
 
 /** Reads the state of the server that Arquillian runs, over its management port. */
 public final class Management implements AutoCloseable {
@@ -83,6 +85,26 @@ public final class Management implements AutoCloseable {
     /** The server's log. */
     public Path log() {
         return Path.of(attribute("path", "path", "jboss.server.log.dir").asString(), "server.log");
+    }
+
+    /** Deploys an application, or replaces the one of its name. Throws an {@link AssertionError} with the reason if it fails. */
+    public void deploy(Archive<?> application) {
+        try {
+            byte[] bytes = application.as(ZipExporter.class).exportAsInputStream().readAllBytes();
+            boolean isThere = execute("read-children-names", request -> request.get("child-type").set("deployment")).asList()
+                .contains(new ModelNode(application.getName()));
+            Consumer<ModelNode> content = request -> {
+                request.get("content").add().get("bytes").set(bytes);
+                request.get("enabled").set(true);
+            };
+            if (isThere) {
+                execute("full-replace-deployment", content.andThen(request -> request.get("name").set(application.getName())));
+            } else {
+                execute("add", content, "deployment", application.getName());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private ModelNode attribute(String name, String... address) {

@@ -164,18 +164,6 @@ public final class ServerProcess implements AutoCloseable {
         return this;
     }
 
-    /** Lets the provisioned server, which has no resource adapter of its own, run message-driven beans with a deployed one. */
-    public ServerProcess withDefaultAdapter(String archive) {
-        Path file = base().resolve("configuration").resolve("standalone.xml");
-        try {
-            Files.writeString(file, read(file).replace("</session-bean>",
-                "</session-bean><mdb><resource-adapter-ref resource-adapter-name=\"" + archive + "\"/></mdb>"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return this;
-    }
-
     public int managementPort() {
         return managementPort;
     }

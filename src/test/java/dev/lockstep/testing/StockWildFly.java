@@ -14,7 +14,6 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.jboss.dmr.ModelNode;
 import org.jboss.shrinkwrap.api.Archive;
-import org.jboss.shrinkwrap.api.exporter.ZipExporter;
 
 /** A WildFly as it is distributed, with Artemis and a PostgreSQL of its own. It gets Lockstep from the installer of the archive. */
 public final class StockWildFly implements AutoCloseable {
@@ -58,21 +57,9 @@ public final class StockWildFly implements AutoCloseable {
         return this;
     }
 
-    /** Deploys an application, or replaces the one of its name. Throws an {@link AssertionError} with the reason if it fails. */
     public void deploy(Archive<?> application) {
-        try {
-            byte[] bytes = application.as(ZipExporter.class).exportAsInputStream().readAllBytes();
-            boolean isThere = execute("read-children-names", request -> request.get("child-type").set("deployment")).asList()
-                .contains(new ModelNode(application.getName()));
-            Consumer<ModelNode> content = request -> {
-                request.get("content").add().get("bytes").set(bytes);
-                request.get("enabled").set(true);
-            };
-            if (isThere) {
-                execute("full-replace-deployment", content.andThen(request -> request.get("name").set(application.getName())));
-            } else {
-                execute("add", content, "deployment", application.getName());
-            }
+        try (Management management = Management.of(server.managementPort())) {
+            management.deploy(application);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

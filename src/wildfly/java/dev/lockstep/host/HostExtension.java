@@ -111,13 +111,14 @@ public class HostExtension implements Extension {
         protected void performBoottime(OperationContext context, ModelNode operation, ModelNode model) throws OperationFailedException {
             BodyLimits limits = bodyLimits(context, model);
             String root = URLUtils.normalizeSlashes(new ValueExpression(CONTEXT_ROOT).resolveString());
-            MissingFeatures features =
-                new MissingFeatures(context.readResourceFromRoot(PathAddress.EMPTY_ADDRESS, false).getChildrenNames("subsystem"));
+            Set<String> subsystems = context.readResourceFromRoot(PathAddress.EMPTY_ADDRESS, false).getChildrenNames("subsystem");
+            MissingFeatures features = new MissingFeatures(subsystems);
             Placement placement = new Placement(root, withoutListeners(context));
             boolean dedicated = isDedicated(context);
             Optional<ArchiveRealm> realm = ArchiveRealm.of(configuration(context, "undertow"), configuration(context, "elytron"),
                 Path.of(System.getProperty(ArchiveRealm.FOLDER, "")));
-            IgnoredSecurity security = new IgnoredSecurity(ArchiveRealm.isArchive(configuration(context, "undertow")));
+            boolean isArchive = ArchiveRealm.isArchive(configuration(context, "undertow"));
+            IgnoredSecurity security = new IgnoredSecurity(isArchive);
             DecodingHosts hosts = DecodingHosts.install(context.getCapabilityServiceTarget());
             context.addStep(new AbstractDeploymentChainStep() {
                 @Override
@@ -127,6 +128,10 @@ public class HostExtension implements Extension {
                         target.addDeploymentProcessor(NAME, Phase.PARSE, Phase.PARSE_WEB_DEPLOYMENT + 1, features);
                         target.addDeploymentProcessor(NAME, Phase.PARSE, Phase.PARSE_WEB_DEPLOYMENT + 2, new BundledFeatures());
                         target.addDeploymentProcessor(NAME, Phase.POST_MODULE, Integer.MAX_VALUE - 2, placement);
+                    }
+                    if (isArchive && subsystems.contains(OptionalMessaging.SUBSYSTEM)) {
+                        target.addDeploymentProcessor(NAME, Phase.PARSE, Phase.PARSE_WEB_DEPLOYMENT + 3, new OptionalMessaging());
+                        target.addDeploymentProcessor(NAME, Phase.PARSE, Phase.PARSE_WEB_DEPLOYMENT + 4, new PassiveAdapter());
                     }
                     target.addDeploymentProcessor(NAME, Phase.POST_MODULE, Integer.MAX_VALUE - 1, new SharedListener(root, limits, hosts));
                     target.addDeploymentProcessor(NAME, Phase.POST_MODULE, Integer.MAX_VALUE - 3, security);

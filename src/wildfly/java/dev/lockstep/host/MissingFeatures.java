@@ -26,7 +26,7 @@ final class MissingFeatures implements DeploymentUnitProcessor {
         new Feature("SOAP", "webservices",
             annotated("jakarta", "jws.WebService", "xml.ws.WebServiceProvider", "xml.ws.WebServiceRef")),
         new Feature("Jakarta Batch", "batch-jberet", hasFile("META-INF/batch-jobs").or(hasFile("WEB-INF/classes/META-INF/batch-jobs"))),
-        new Feature("the server's Jakarta Messaging", "messaging-activemq",
+        new Feature("the server's Jakarta Messaging", OptionalMessaging.SUBSYSTEM,
             annotated("jakarta", "ejb.MessageDriven", "jms.JMSDestinationDefinition", "jms.JMSDestinationDefinitions",
                 "jms.JMSConnectionFactoryDefinition", "jms.JMSConnectionFactory")),
         new Feature("the login method OIDC", "elytron-oidc-client", MissingFeatures::logsInWithOidc),
@@ -64,7 +64,9 @@ final class MissingFeatures implements DeploymentUnitProcessor {
             .map(feature -> feature.name() + " (" + feature.part() + ")").collect(Collectors.joining(" and "));
         if (!needed.isEmpty()) {
             LOG.log(System.Logger.Level.WARNING, unit.getName() + " uses " + needed + ", which this server lacks. Run it on a WildFly"
-                + " that has this, and add Lockstep there with bin/install-into-wildfly (docs/install.md)");
+                + " that has this, and add Lockstep there with bin/install-into-wildfly (docs/install.md)"
+                + (needed.contains(OptionalMessaging.SUBSYSTEM)
+                    ? ". The archive and the image run Jakarta Messaging with the standalone.xml of this release" : ""));
         }
     }
 

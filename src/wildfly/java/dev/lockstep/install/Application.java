@@ -19,7 +19,7 @@ record Application(String name, boolean runs, List<Bean> beans, Content content)
     /**
      * A destination or a connection factory that the application declares.
      *
-     * @param options the names of its properties, and a factory's password and client id
+     * @param options the names of its properties, and a factory's password
      */
     record Definition(String name, boolean isFactory, String adapter, Set<String> options) {
     }

@@ -78,11 +78,11 @@ final class BrokerCheck {
 
     private void move(Switch.Move move) {
         Factory factory = move.factory();
-        findings.add(Finding.note(String.join(", ", move.names()) + " will stand for " + factory.counterpart() + ". Artemis' factory "
+        findings.add(Finding.note(String.join(", ", move.names()) + " will stand for " + factory.successor() + ". Artemis' factory "
             + factory.name() + " gets the name " + move.newName() + "."));
-        if (!factory.model().text("client-id").isEmpty()) {
-            findings.add(Finding.warning("The client id " + factory.model().text("client-id") + " of " + factory.name() + " is not taken"
-                + " over.", "Set it on the connection, or in the activation property clientId."));
+        if (!factory.clientId().isEmpty() && change.isDefault(factory)) {
+            findings.add(Finding.warning("The client id " + factory.clientId() + " of " + factory.name() + " is not taken over by beans"
+                + " and the default factory.", "Set it on the connection, or in the activation property clientId."));
         }
     }
 

@@ -167,15 +167,12 @@ final class ContentReader {
             options.add(property.replaceFirst("=.*", "").strip());
         }
         define(new Definition(text(annotation, "name"), isFactory, text(annotation, "resourceAdapter"), options),
-            text(annotation, "password"), text(annotation, "clientId"));
+            text(annotation, "password"));
     }
 
-    private void define(Definition definition, String password, String clientId) {
+    private void define(Definition definition, String password) {
         if (!password.isEmpty()) {
             definition.options().add("password");
-        }
-        if (!clientId.isEmpty()) {
-            definition.options().add("clientId");
         }
         definitions.add(definition);
     }
@@ -230,7 +227,7 @@ final class ContentReader {
         children(element).stream().filter(child -> child.getLocalName().equals("property"))
             .forEach(property -> options.add(text(property, "name")));
         define(new Definition(text(element, "name"), element.getLocalName().endsWith("factory"), text(element, "resource-adapter"),
-            options), text(element, "password"), text(element, "client-id"));
+            options), text(element, "password"));
     }
 
     private static String text(Element parent, String tag) {

@@ -38,6 +38,16 @@ record Factory(Model model, boolean isPooled, Set<String> brokers) {
         return isPooled && !model.text("transaction").equalsIgnoreCase("none") ? Jndi.FACTORY : Jndi.LOCAL_FACTORY;
     }
 
+    /** Empty if it has none. */
+    String clientId() {
+        return model.text("client-id");
+    }
+
+    /** The factory that gets the names of this one. For a client id, the switch adds one. */
+    String successor() {
+        return clientId().isEmpty() ? counterpart() : Jndi.ADDED_FACTORIES + name();
+    }
+
     private static Set<String> brokers(Survey survey, Model owner, Model factory) {
         Set<String> brokers = new TreeSet<>();
         factory.texts("connectors").forEach(connector -> brokers.add(broker(survey, owner, connector)));

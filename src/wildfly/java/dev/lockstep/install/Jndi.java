@@ -7,6 +7,8 @@ import org.jspecify.annotations.NullMarked;
 final class Jndi {
     static final String FACTORY = "java:/jms/lockstep";
     static final String LOCAL_FACTORY = "java:/jms/lockstep-local";
+    /** The names of the factories that a switch adds begin with this. */
+    static final String ADDED_FACTORIES = FACTORY + "-for-";
     static final String DATA_SOURCE = "java:/jdbc/lockstep";
     static final String DEFAULT_DATA_SOURCE = "java:comp/DefaultDataSource";
 

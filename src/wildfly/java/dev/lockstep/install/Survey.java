@@ -89,6 +89,7 @@ record Survey(Model model, Model written, Settings settings, List<Application> a
     }
 
     boolean isLockstepFactory(String jndiName) {
-        return Set.of(Jndi.FACTORY, Jndi.LOCAL_FACTORY).contains(target(jndiName));
+        String target = target(jndiName);
+        return Set.of(Jndi.FACTORY, Jndi.LOCAL_FACTORY).contains(target) || target.startsWith(Jndi.ADDED_FACTORIES);
     }
 }

@@ -95,7 +95,7 @@ final class Switch {
     }
 
     /** Also if it was so before an earlier switch, which has left it its names or given it a new one. */
-    private boolean isDefault(Factory factory) {
+    boolean isDefault(Factory factory) {
         String defaultFactory = survey.target(survey.defaults().text("jms-connection-factory"));
         return factory.isPooled() && factory.name().equals(survey.defaultAdapter()) || factory.jndiNames().stream()
             .anyMatch(name -> name.equals(defaultFactory) || survey.isLockstepFactory(name) || survey.isSwitched() && name.equals(PARKED));
@@ -121,8 +121,28 @@ final class Switch {
             // a message that a bridge cannot move would take those that were fetched with it to Artemis' dead letters
             write(factory.model(), "consumer-window-size", new ModelNode(0));
         }
-        names.stream().filter(name -> !survey.isLockstepFactory(name)).forEach(name -> bind(name, factory.counterpart()));
+        if (!factory.clientId().isEmpty()) {
+            addSuccessor(factory);
+        }
+        names.stream().filter(name -> !survey.isLockstepFactory(name)).forEach(name -> bind(name, factory.successor()));
         moves.add(new Move(factory, names, newName));
+    }
+
+    private void addSuccessor(Factory factory) {
+        Model successor = survey.adapter().at("connection-definitions", "lockstep-for-" + factory.name());
+        ModelNode add = successor.operation("add");
+        add.get("class-name").set("dev.lockstep.jms.adapter.ServerConnections");
+        add.get("jndi-name").set(factory.successor());
+        changes.add(add);
+        addProperty(successor, "clientId", survey.written().at(factory.model().address()).value("client-id"));
+        addProperty(successor, "joinsTransactions", new ModelNode(Boolean.toString(factory.counterpart().equals(Jndi.FACTORY))));
+        undoing.add(0, successor.operation("remove"));
+    }
+
+    private void addProperty(Model factory, String name, ModelNode value) {
+        ModelNode add = factory.at("config-properties", name).operation("add");
+        add.get("value").set(value);
+        changes.add(add);
     }
 
     /** The data source stays, because other subsystems may refer to it. */

@@ -52,7 +52,7 @@ record WayBack(Path file) {
             Model resource = resource(survey, change);
             boolean removes = change.get("operation").asString().equals("remove");
             if (resource.exists()) {
-                findings.add(Finding.note(removes ? resource.name() + " will no longer stand for " + resource.text("lookup") + "."
+                findings.add(Finding.note(removes ? removalOf(resource)
                     : resource.path() + " gets back its " + change.get("name").asString() + ": "
                         + Model.root(change).value("value").asString("the default").replaceFirst("^expression ", "")));
             } else if (!removes) {
@@ -65,6 +65,11 @@ record WayBack(Path file) {
                 "Configure Artemis first."));
         }
         return findings.stream().distinct().toList();
+    }
+
+    private static String removalOf(Model resource) {
+        return resource.text("lookup").isEmpty() ? resource.path() + " will be removed."
+            : resource.name() + " will no longer stand for " + resource.text("lookup") + ".";
     }
 
     private static Model resource(Survey survey, ModelNode change) {

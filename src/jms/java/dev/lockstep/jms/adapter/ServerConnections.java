@@ -59,6 +59,15 @@ public class ServerConnections implements ManagedConnectionFactory, ResourceAdap
             this.settings = settings;
         }
 
+        /** A copy whose connections share a client id. The extension of WildFly calls this by name. */
+        public Factory withClientId(String clientId) {
+            ServerConnections copy = new ServerConnections();
+            copy.adapter = settings.adapter;
+            copy.joinsTransactions = settings.joinsTransactions;
+            copy.clientId = clientId;
+            return new Factory(copy);
+        }
+
         @Override
         protected JmsConnection connect(@Nullable String password) throws JMSException {
             if (password != null && !password.isEmpty()) {

@@ -46,6 +46,9 @@ public enum Setting {
         "The same for your web applications on Lockstep's port; only on WildFly (the server's)."),
     APPLICATION_MAX_JSON_BYTES("lockstep.application.max-json-bytes", Shape.number("bytes", 0, 1_099_511_627_776L, 0),
         "A lower limit for their bodies that are JSON or have no type; 0 chooses it by the heap (the server's)."),
+    JMS_ALLOWED_CLASSES("lockstep.jms.allowed-classes", Shape.text(""),
+        "The classes that an `ObjectMessage` may hold, such as `com.example.**`, with commas between;"
+            + " not on a server of your own (the server's)."),
     ALLOWED_HOSTS("lockstep.allowed-hosts", Shape.text(""),
         "The host names that clients use for this server, with commas between; its addresses and localhost always count."
             + " Without a list, names are checked where a web page could abuse them (docs/security.md)."),

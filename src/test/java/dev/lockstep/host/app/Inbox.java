@@ -5,7 +5,7 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import org.jspecify.annotations.NullMarked;
 
-/** A bean that needs a default provider of Jakarta Messaging. */
+/** A bean that names no destination, and so fails its deployment. */
 @NullMarked
 @MessageDriven
 public class Inbox implements MessageListener {

@@ -6,6 +6,6 @@ import jakarta.servlet.http.HttpServlet;
 
 /** Declares what Lockstep refuses. */
 @WebServlet("/*")
-@JMSConnectionFactoryDefinition(name = "java:app/factory", clientId = "strict")
+@JMSConnectionFactoryDefinition(name = "java:app/factory", password = "strict")
 public class StrictServlet extends HttpServlet {
 }

@@ -29,6 +29,7 @@ class ConfigurationDocumentTest {
     @Test
     void usesTheSameAliasesAndDefaultsInTheServersConfiguration() throws IOException {
         String server = Files.readString(Path.of("server-config/lockstep.cli")) + Files.readString(Path.of("server-config/dedicated-server.cli"))
+                + Files.readString(Path.of("src/build/archive-jms.cli"))
                 + Files.readString(Path.of("src/main/webapp/WEB-INF/jboss-web.xml")).replace(",env.LOCKSTEP_CONTEXT_ROOT", "");
 
         Arrays.stream(Setting.values()).filter(setting -> setting.effect().contains("(the server's)"))

@@ -2,9 +2,11 @@ package dev.lockstep.platform.image;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.host.WebApplications;
+import dev.lockstep.jms.ArchiveMessaging;
 import dev.lockstep.observe.SpanSink;
 import dev.lockstep.run.LocalPostgres;
 import dev.lockstep.testing.Folders;
@@ -20,6 +22,7 @@ import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -91,6 +94,23 @@ class DerivedImageIT {
     }
 
     @Test
+    void bootsWithAConfigurationThatHasNoMessaging() throws Exception {
+        Files.copy(Path.of("src/test/resources/web-applications/standalone-1.7.0.xml"),
+            IMAGE.resolve("standalone/configuration/standalone.xml"), StandardCopyOption.REPLACE_EXISTING);
+        writeShop(DEPLOYMENTS, "");
+        start(TestDatabase.create("derived_image"));
+        awaitBoot();
+
+        await().until(() -> Http.to(managementPort).get("/health/ready").status() == 200);
+        assertEquals(200, http.get("/shop/").status());
+        try (Management server = Management.of(managementPort)) {
+            assertThrows(AssertionError.class, () -> server.deploy(ArchiveMessaging.mailbox()));
+        }
+        awaitLog("mailbox.war uses the server's Jakarta Messaging");
+        awaitLog("standalone.xml of this release");
+    }
+
+    @Test
     void theWaitForTheDatabaseEndsWithASignalOrAtItsLimit() throws Exception {
         writeShop(DEPLOYMENTS, "");
         try (LocalPostgres postgres = latePostgres()) {
@@ -133,14 +153,17 @@ class DerivedImageIT {
 
     /** With a work folder, each start takes a fresh copy of the image's configuration. */
     @Test
-    void exportsSpansOnceTracingIsEnabled() throws Exception {
+    void exportsSpansAndRunsBeansOnceTracingIsEnabled() throws Exception {
         Programs.assertSucceeds(IMAGE.resolve("bin/enable-tracing"));
+        WebApplications.write(ArchiveMessaging.mailbox(), DEPLOYMENTS);
         try (SpanSink spans = new SpanSink()) {
             settings.putAll(Map.of("LOCKSTEP_WORK_DIR", FOLDER.toString(), "OTEL_EXPORTER_OTLP_ENDPOINT", spans.url()));
             start(TestDatabase.create("derived_image"));
             await().until(() -> http.post("/api/v1/push", "{\"items\": [{\"queue\": \"traced\", \"payload\": 1}]}").status() == 201);
 
             await().until(() -> spans.hasAttribute("messaging.destination.name", "traced"));
+            await().until(() -> http.get("/mailbox/send").status() == 200);
+            await().until(() -> http.get("/mailbox/read").text().contains("text"));
             stop();
         }
     }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jboss.as.ee.component.Attachments;
 import org.jboss.as.ee.component.BindingConfiguration;
 import org.jboss.as.ee.component.EEModuleDescription;
@@ -28,7 +27,7 @@ final class DeclaredResources implements DeploymentUnitProcessor {
         if (module == null) {
             return;
         }
-        boolean isDefault = DestinationSource.FACTORY.equals(module.getDefaultResourceJndiNames().getJmsConnectionFactory());
+        boolean isDefault = AdapterSource.FACTORY.equals(module.getDefaultResourceJndiNames().getJmsConnectionFactory());
         if (Set.of("lockstep.war", "lockstep-jms.rar").contains(unit.getName())) {
             // each deployment waits for the default connection factory, which waits for these two
             module.getDefaultResourceJndiNames().setJmsConnectionFactory(null);
@@ -63,7 +62,9 @@ final class DeclaredResources implements DeploymentUnitProcessor {
     /** The sizes of its pool do not matter, because a connection holds nothing. */
     private static InjectionSource factory(String jndiName, Object definition) {
         Set<String> options = DefinitionOptions.unsupported(((Map<?, ?>) field(definition, "properties")).keySet(), true);
-        Stream.of("password", "clientId").filter(name -> !field(definition, name).equals("")).forEach(options::add);
+        if (!field(definition, "password").equals("")) {
+            options.add("password");
+        }
         if (field(definition, "interfaceName").toString().contains(".XA")) {
             options.add("XA");
         }
@@ -71,7 +72,9 @@ final class DeclaredResources implements DeploymentUnitProcessor {
             throw new IllegalArgumentException("the connection factory " + jndiName + " has " + options
                 + ", which Lockstep does not support in a definition");
         }
-        return new LookupInjectionSource(DestinationSource.FACTORY + ((Boolean) field(definition, "transactional") ? "" : "-local"));
+        String factory = AdapterSource.FACTORY + ((Boolean) field(definition, "transactional") ? "" : "-local");
+        String clientId = (String) field(definition, "clientId");
+        return clientId.isEmpty() ? new LookupInjectionSource(factory) : AdapterSource.withClientId(factory, clientId);
     }
 
     private static InjectionSource destination(String jndiName, Object definition, EEModuleDescription module) {
@@ -81,7 +84,7 @@ final class DeclaredResources implements DeploymentUnitProcessor {
         if (!type.matches("(jakarta|javax)\\.jms\\.(Queue|Topic)")) {
             throw new IllegalArgumentException("the destination " + jndiName + " is a " + type + ", and no queue or topic");
         }
-        return new DestinationSource(name.isEmpty() ? nameOf(jndiName, module) : name, type.endsWith("Topic"));
+        return AdapterSource.destination(name.isEmpty() ? nameOf(jndiName, module) : name, type.endsWith("Topic"));
     }
 
     /** Two applications may each have a {@code java:app/jobs}, and must not get each other's messages. */
@@ -103,7 +106,7 @@ final class DeclaredResources implements DeploymentUnitProcessor {
             requireNoOptions(name, settings.hasDefined("selector") ? Set.of("selector") : Set.of());
             for (ModelNode entry : settings.resolve().get("entries").asListOrEmpty()) {
                 module.getBindingConfigurations().add(new BindingConfiguration(entry.asString().replaceFirst("^(?!java:)/?", "java:/"),
-                    new DestinationSource(name, areTopics)));
+                    AdapterSource.destination(name, areTopics)));
             }
         }
     }

@@ -1,0 +1,100 @@
+package dev.lockstep.host;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jboss.jandex.AnnotationInstance;
+import org.jboss.jandex.AnnotationTarget;
+import org.jboss.jandex.ClassInfo;
+import org.jboss.jandex.IndexView;
+import org.jboss.jandex.Type;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Tells from an application's content whether it uses the server's Jakarta Messaging.
+ *
+ * @param classes all its classes
+ * @param ownClasses those outside its libraries. Many a library can work with the API, and does not need it
+ * @param descriptors the texts of its deployment descriptors
+ */
+@NullMarked
+record MessagingUse(IndexView classes, IndexView ownClasses, List<String> descriptors) {
+    private static final String API = "jakarta.jms.";
+    private static final List<String> FACTORIES = List.of("ConnectionFactory", "QueueConnectionFactory", "TopicConnectionFactory");
+    private static final Pattern COMMENT = Pattern.compile("(?s)<!--.*?-->");
+    private static final Pattern BEAN = Pattern.compile("<(\\w+:)?message-driven[\\s>]");
+    private static final Pattern RESOURCE =
+        Pattern.compile("-type>\\s*jakarta\\.jms\\.|<(\\w+:)?(jms-destination|jms-connection-factory|messaging-deployment)[\\s>]");
+
+    boolean needsTheServer() {
+        return hasBeans() || !producesContext() && (declaresResources() || injectsResources() || callsTheApi() && !hasClient());
+    }
+
+    private boolean hasBeans() {
+        return annotated("jakarta.ejb.MessageDriven").findAny().isPresent() || describes(BEAN);
+    }
+
+    private boolean producesContext() {
+        return annotated("jakarta.enterprise.inject.Produces").anyMatch(this::isDefaultContext);
+    }
+
+    private boolean declaresResources() {
+        return describes(RESOURCE) || Stream.of("JMSDestinationDefinition", "JMSConnectionFactoryDefinition")
+            .flatMap(name -> Stream.concat(annotated(API + name), annotated(API + name + "s"))).findAny().isPresent();
+    }
+
+    private boolean injectsResources() {
+        return injectionPoints("jakarta.inject.Inject").anyMatch(this::isDefaultContext)
+            || injectionPoints("jakarta.annotation.Resource").anyMatch(point -> typeOf(point).startsWith(API));
+    }
+
+    private boolean callsTheApi() {
+        return Stream.concat(FACTORIES.stream(), Stream.of("JMSContext", "Session", "Message", "TextMessage", "JMSException"))
+            .anyMatch(name -> !ownClasses.getKnownUsers(API + name).isEmpty());
+    }
+
+    /** The API alone is packed by mistake, and a factory alone is a wrapper such as Spring's. */
+    private boolean hasClient() {
+        return classes.getClassByName(API + "ConnectionFactory") != null
+            && FACTORIES.stream().anyMatch(name -> !classes.getAllKnownImplementors(API + name).isEmpty());
+    }
+
+    private boolean describes(Pattern element) {
+        return descriptors.stream().map(text -> COMMENT.matcher(text).replaceAll("")).anyMatch(element.asPredicate());
+    }
+
+    private Stream<AnnotationTarget> annotated(String annotation) {
+        return classes.getAnnotations(annotation).stream().map(AnnotationInstance::target);
+    }
+
+    private Stream<AnnotationTarget> injectionPoints(String annotation) {
+        return annotated(annotation).flatMap(target -> target.kind() == AnnotationTarget.Kind.METHOD
+            ? target.asMethod().parameters().stream() : Stream.of(target));
+    }
+
+    private boolean isDefaultContext(AnnotationTarget member) {
+        return typeOf(member).equals(API + "JMSContext")
+            && (member.hasDeclaredAnnotation("jakarta.enterprise.inject.Default") || !hasQualifier(member.declaredAnnotations()));
+    }
+
+    /** {@code @Named} and {@code @Any} leave a bean the default one. */
+    private boolean hasQualifier(Collection<AnnotationInstance> annotations) {
+        return annotations.stream().map(AnnotationInstance::name).filter(name -> !name.toString().startsWith("jakarta."))
+            .<ClassInfo>flatMap(name -> Stream.ofNullable(classes.getClassByName(name)))
+            .anyMatch(type -> type.hasDeclaredAnnotation("jakarta.inject.Qualifier"));
+    }
+
+    private static String typeOf(AnnotationTarget member) {
+        return switch (member.kind()) {
+            case FIELD -> nameOf(member.asField().type());
+            case METHOD -> nameOf(member.asMethod().returnType());
+            case METHOD_PARAMETER -> nameOf(member.asMethodParameter().type());
+            default -> "";
+        };
+    }
+
+    private static String nameOf(Type type) {
+        return type.name().toString();
+    }
+}
