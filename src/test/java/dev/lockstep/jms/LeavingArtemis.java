@@ -50,11 +50,12 @@ interface LeavingArtemis {
         ./pooled-connection-factory=broker:write-attribute(name=entries,value=[java:/JmsXA,java:/jms/team])
         /subsystem=ee/service=default-bindings:write-attribute(name=jms-connection-factory,value=java:/JmsXA)
         /subsystem=ejb3:write-attribute(name=default-resource-adapter-name,value=broker)""";
-    /** What {@link BrokerComparison} needs, apart from its queues. */
+    /** What {@link BrokerComparison} needs, apart from its queues. The factories that it defines reach Artemis without a user. */
     String HABITS = """
         data-source add --name=habits --jndi-name=java:/jdbc/habits --driver-name=driver.jar --user-name=postgres --password=%s \
-        --connection-url=jdbc:postgresql://127.0.0.1:%d/postgres
+        --connection-url="jdbc:postgresql://127.0.0.1:%d/postgres?ApplicationName=former"
         cd /subsystem=messaging-activemq/server=default
+        :write-attribute(name=security-enabled,value=false)
         ./pooled-connection-factory=habits:add(connectors=[in-vm],entries=[java:/jms/habits/factory],transaction=xa)
         ./connection-factory=local:add(connectors=[in-vm],entries=[java:/jms/habits/local])
         ./connection-factory=identified:add(connectors=[in-vm],entries=[java:/jms/habits/identified],client-id=server-client)""";
@@ -143,15 +144,19 @@ interface LeavingArtemis {
     default void anApplicationHasTheSameEffectsAfterTheSwitch() throws URISyntaxException {
         BrokerComparison comparison = new BrokerComparison(wildFly().applications(), server().database());
         comparison.createTable();
+        server().database().execute("alter table habit_effect add data_source text default current_setting('application_name')");
         server().administer(deployingTheDriver(), HABITS.formatted(server().database().password(), server().database().port()),
             BrokerComparison.QUEUES.stream().map("./jms-queue=habits_%1$s:add(entries=[java:/jms/habits/%1$s])"::formatted)
                 .collect(Collectors.joining("\n")));
+        wildFly().reload();
         wildFly().deploy(BrokerComparison.forWildFly());
         try {
             assertEquals("ActiveMQ", comparison.provider(BrokerComparison.LOCAL_FACTORY));
             comparison.assertEffects();
 
             server().installer("--jms=default", "--data-source=java:/jdbc/habits").assertEnded(0);
+            // the installer may have started it once more on Artemis
+            server().database().execute("delete from habit_effect where habit = 'startup' and data_source = 'former'");
 
             assertEquals("Lockstep", comparison.provider(BrokerComparison.LOCAL_FACTORY));
             comparison.assertEffects();

@@ -52,7 +52,8 @@ public final class AllowedClasses {
             return (Serializable) in.readObject();
         } catch (IOException | ClassNotFoundException e) {
             throw Failures.because(new MessageFormatException(refused.isEmpty() ? "the ObjectMessage cannot be read: " + e : refused.get(0)
-                + " is not among the allowedClasses of an ObjectMessage, or is too deep or too long"), e);
+                + " is not among the allowedClasses of an ObjectMessage, or is too deep or too long. In the archive and the image,"
+                + " LOCKSTEP_JMS_ALLOWED_CLASSES names them"), e);
         }
     }
 
