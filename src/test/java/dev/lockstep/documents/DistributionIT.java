@@ -118,7 +118,7 @@ class DistributionIT {
                 () -> HostRules.assertHold(visitor), new IgnoredProtection(management, visitor)::assertFailsTheDeployment,
                 () -> comparison.assertLimitsJson(10 << 20));
             ArchiveMessaging messaging = new ArchiveMessaging(http, management);
-            assertAll(messaging::assertRunsBeans, messaging::assertLeavesAnOwnClientAlone,
+            assertAll(messaging::assertRunsBeans, messaging::assertABeanWaitsForItsQueue, messaging::assertLeavesAnOwnClientAlone,
                 () -> messaging.assertLikeABroker(embeddedDatabase()), messaging::assertOnlyItsUsersDependOnIt);
         }
         RealmLogins.assertFollowTheUsersFile(visitor, home.resolve("standalone/configuration"));

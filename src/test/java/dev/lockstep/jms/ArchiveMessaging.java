@@ -3,6 +3,7 @@ package dev.lockstep.jms;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.lockstep.host.WebApplications;
+import dev.lockstep.jms.mailbox.EarlyBean;
 import dev.lockstep.jms.mailbox.MailboxBean;
 import dev.lockstep.jms.mailbox.MailboxServlet;
 import dev.lockstep.jms.mailbox.OwnClient;
@@ -41,7 +42,8 @@ public record ArchiveMessaging(Http http, Management server) {
 
     /** Must precede the start. */
     public static void addApplications(Path deployments) throws IOException {
-        Stream.of(mailbox(), ownClient(), ShrinkWrap.create(WebArchive.class, "factories.war").setWebXML(new StringAsset(FACTORIES)))
+        Stream.of(mailbox().addClass(EarlyBean.class), ownClient(),
+                ShrinkWrap.create(WebArchive.class, "factories.war").setWebXML(new StringAsset(FACTORIES)))
             .forEach(application -> WebApplications.write(application, deployments));
         Files.writeString(deployments.resolve("habits-jms.xml"), BrokerComparison.QUEUES.stream()
             .map("<jms-queue name='habits_%1$s'><entry name='java:/jms/habits/%1$s'/></jms-queue>"::formatted).collect(Collectors.joining(
@@ -63,6 +65,20 @@ public record ArchiveMessaging(Http http, Management server) {
         assertEquals(200, http.get("/mailbox/send").status());
         Awaitility.await().atMost(Duration.ofSeconds(60))
             .untilAsserted(() -> assertEquals("[Letter[], refused, text]", http.get("/mailbox/read").text()));
+    }
+
+    /** The deployments of a boot have no order, so the one that defines a bean's queue may come after the bean. */
+    public void assertABeanWaitsForItsQueue() {
+        server.deploy(ShrinkWrap.create(WebArchive.class, "late.war").setWebXML(new StringAsset("""
+            <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0"><jms-destination>
+              <name>java:/jms/late</name><interface-name>jakarta.jms.Queue</interface-name><destination-name>late</destination-name>
+            </jms-destination></web-app>""")));
+        try {
+            assertEquals(201, http.post("/api/v1/push", "{\"items\": [{\"queue\": \"late\", \"payload\": 1}]}").status());
+            Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> http.get("/mailbox/read").text().contains("late"));
+        } finally {
+            server.execute("remove", request -> { }, "deployment", "late.war");
+        }
     }
 
     public void assertLeavesAnOwnClientAlone() {

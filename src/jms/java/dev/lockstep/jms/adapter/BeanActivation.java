@@ -9,6 +9,7 @@ import dev.lockstep.worker.spi.ApplicationFaults.Fault;
 import dev.lockstep.worker.spi.ApplicationFaults.Kind;
 import dev.lockstep.worker.spi.HandlerRegistration;
 import jakarta.ejb.EJBException;
+import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
@@ -16,6 +17,7 @@ import java.lang.management.ManagementFactory;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import javax.management.JMException;
 import javax.management.ObjectName;
 import org.jspecify.annotations.NullMarked;
@@ -73,7 +75,10 @@ final class BeanActivation {
             }
             report(isAway ? System.Logger.Level.WARNING : System.Logger.Level.ERROR, e, destination);
             if (destination != null) {
-                keepTrying(destination);
+                JmsDestination known = destination;
+                keepTrying(() -> tryAgain(known));
+            } else if (e instanceof InvalidDestinationException && isWildFlyStarting()) {
+                keepTrying(this::lookUpAgain);
             }
         }
         options.deployed = true;
@@ -123,16 +128,25 @@ final class BeanActivation {
         }
     }
 
-    private void keepTrying(JmsDestination destination) {
+    private void keepTrying(BooleanSupplier attempt) {
         Thread thread = new Thread(null, () -> {
             long pauseMillis = 500;
             do {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMillis));
                 pauseMillis = Math.min(pauseMillis + 500, 30_000);
-            } while (!tryAgain(destination));
+            } while (!attempt.getAsBoolean());
         }, "lockstep-jms-activation", 0, false);
         thread.setDaemon(true);
         thread.start();
+    }
+
+    /** Another deployment may define the destination, and the archive activates beans before its boot has ended. */
+    private synchronized boolean lookUpAgain() {
+        try {
+            return ended || tryAgain(options.resolve());
+        } catch (JMSException | RuntimeException reportedAlready) {
+            return false;
+        }
     }
 
     private synchronized boolean tryAgain(JmsDestination destination) {
