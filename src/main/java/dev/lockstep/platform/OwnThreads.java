@@ -5,11 +5,13 @@ import dev.lockstep.platform.cell.ServerWide;
 import jakarta.annotation.Priority;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ContextService;
+import jakarta.enterprise.concurrent.ManagedTask;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
 import jakarta.interceptor.Interceptor;
+import java.util.Map;
 import java.util.concurrent.ThreadFactory;
 
 /**
@@ -28,7 +30,9 @@ public class OwnThreads implements ThreadFactory {
 
     /** Remembers the context while it is surely Lockstep's. */
     void start(@Observes @Priority(Interceptor.Priority.LIBRARY_BEFORE) @Initialized(ApplicationScoped.class) Object started) {
-        inContext = contexts.createContextualProxy(threads::newThread, ThreadFactory.class);
+        // a callback after a commit may need a thread, and Payara cannot resume a distributed transaction that has ended
+        inContext = contexts.createContextualProxy(threads::newThread,
+            Map.of(ManagedTask.TRANSACTION, ManagedTask.USE_TRANSACTION_OF_EXECUTION_THREAD), ThreadFactory.class);
     }
 
     @Override
