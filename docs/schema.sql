@@ -1260,6 +1260,16 @@ begin
     return null;
 end $function$;
 
+CREATE OR REPLACE FUNCTION lockstep.end_guard()
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+declare
+    guard refcursor := 'lockstep_guard';
+begin
+    close guard;
+end $function$;
+
 CREATE OR REPLACE FUNCTION lockstep.estimated_rows(counted regclass)
  RETURNS bigint
  LANGUAGE sql

@@ -32,7 +32,6 @@ import dev.lockstep.message.FastAppendRepository;
 import dev.lockstep.message.MessageRepository;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.cell.ServerWide;
-import dev.lockstep.platform.database.NativeQueryRepository;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.step.StatementLimit;
 import dev.lockstep.testing.ClassesOfTheWar;
@@ -279,11 +278,6 @@ class ArchitectureTest {
                             // what the setting statement_inspector takes
                             && !type.getSimpleName().equals("StatementInspector"))))
             .because("the application server chooses its version");
-
-    @ArchTest
-    static final ArchRule STEPS_ARE_WRITTEN_BY_JPA = classes()
-            .that().haveSimpleName("StepService")
-            .should().callMethod(NativeQueryRepository.class, "write", Pipeline.class);
 
     /** The released types of the API are left out: a step names its parts, and they implement an interface inside it. */
     @ArchTest

@@ -80,8 +80,8 @@ public sealed interface HeldMessage {
             HeldRepository.endGuard(pipeline);
             Rows<String> now = HeldRepository.session(pipeline);
             List<Closed> open = all.stream().map(one -> new Closed(one.taken().cursor(), one.message().offset(), one.token())).toList();
-            // the function saves the two statements that set and restore the planner's settings
-            Rows<?> closed = prefersFunctions && open.size() == 1 ? OpenMessageWriteRepository.closeByFunction(pipeline, open.get(0))
+            // JPA can send the function, which needs no planner settings before it
+            Rows<?> closed = prefersFunctions ? OpenMessageWriteRepository.closeByFunction(pipeline, open)
                 : OpenMessageWriteRepository.close(pipeline, open);
             return () -> now.first().filter(any -> closed.count() == all.size());
         }

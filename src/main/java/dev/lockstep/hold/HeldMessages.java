@@ -172,8 +172,11 @@ public class HeldMessages {
         };
     }
 
-    /** Adds the statement that copies the message to the archive. */
-    public void archive(Pipeline pipeline, HeldMessage message) {
-        HeldRepository.archive(pipeline, message.taken().cursor(), message.message().offset());
+    /** Adds the statement that copies the messages to the archive. */
+    public void archive(Pipeline pipeline, List<HeldMessage> all) {
+        if (!all.isEmpty()) {
+            HeldRepository.archive(pipeline, all.stream().map(one -> one.taken().cursor()).toList(),
+                all.stream().map(one -> one.message().offset()).toList());
+        }
     }
 }

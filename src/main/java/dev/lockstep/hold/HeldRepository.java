@@ -6,7 +6,6 @@ import dev.lockstep.cursor.OpenMessageWriteRepository;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
-import dev.lockstep.platform.database.RowReader;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -51,7 +50,9 @@ public class HeldRepository extends PipelineRepository {
     static final String GUARD = "declare lockstep_guard cursor with hold for select lockstep.refuse_commit()";
     private static final String END_GUARD = "close lockstep_guard";
 
-    private static final String ARCHIVE = "select lockstep.archive_message(?, ?, ?)";
+    private static final String ARCHIVE = """
+        select count(lockstep.archive_message(a.partition_id, a.message_offset, a.consumer_group))
+        from unnest(?, ?, ?) as a (partition_id, message_offset, consumer_group)""";
 
     /** In lock order, like all statements that lock cursors. */
     private static final String RENEW = """
@@ -72,8 +73,6 @@ public class HeldRepository extends PipelineRepository {
                               where queue_id = (select id from lockstep.queue where tenant = ? and name = ?) and name = 'Default')
           and consumer_group = ? and (lease_id is null or lease_id = ?::uuid) and (message_offset = ? or ? and failures > 0)
         order by message_offset limit 1""";
-
-    private static final RowReader<String> SETTINGS = row -> row.getString("session");
 
     /** The settings of each connection at its login. Empty for one that had others when a handler first got it. */
     private final Map<BaseConnection, Optional<String>> atLogin = Collections.synchronizedMap(new WeakHashMap<>());
@@ -152,17 +151,18 @@ public class HeldRepository extends PipelineRepository {
 
     /** Adds the statement that lets the handler's transaction commit. */
     static void endGuard(Pipeline pipeline) {
-        pipeline.command(END_GUARD);
+        pipeline.command(END_GUARD, "select lockstep.end_guard()");
     }
 
     /** Adds the statement that reads the settings of the session. */
     static Rows<String> session(Pipeline pipeline) {
-        return pipeline.call("select " + SESSION, SETTINGS);
+        return pipeline.text("select " + SESSION);
     }
 
-    /** Adds the statement that copies a message to the archive. */
-    static void archive(Pipeline pipeline, CursorKey cursor, long offset) {
-        pipeline.query(ARCHIVE, row -> null, cursor.partitionId(), offset, cursor.group());
+    /** Adds the statement that copies messages to the archive. Each has a cursor and an offset. */
+    static void archive(Pipeline pipeline, List<CursorKey> cursors, List<Long> offsets) {
+        pipeline.writeWithSettings(ARCHIVE, SqlArray.bigints(cursors, CursorKey::partitionId), SqlArray.bigints(offsets),
+            SqlArray.texts(cursors, CursorKey::group));
     }
 
     /** Renews the leases that are live. A lease whose cursor is locked is missing in the result. */

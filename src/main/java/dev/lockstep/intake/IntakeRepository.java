@@ -17,6 +17,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +62,7 @@ public class IntakeRepository extends PipelineRepository {
         cross join unnest(?, ?, ?, ?, ?, ?, ?, ?) with ordinality
             as a (transaction_id, payload, trace_id, producer_sub, trace_context, headers, priority, ttl, place)
         order by a.place
-        returning id, pushed_at""";
+        returning concat_ws(' ', id, (extract(epoch from pushed_at) * 1000000)::bigint)""";
     private static final String TAKE_TURN = "select pg_try_advisory_xact_lock(hashtextextended('lockstep.intake', 0))";
     private static final String COUNT = "select count(*) from " + KNOWN;
     private static final String DELETE = "delete from lockstep.intake i using " + KNOWN + " where i.ctid = found.place returning a.number";
@@ -103,8 +104,7 @@ public class IntakeRepository extends PipelineRepository {
 
     /** Adds the statement that stores messages for the partition Default of a queue. None is stored if the queue has another version. */
     static Supplier<List<IntakeRow>> addDetours(Pipeline pipeline, Version queue, List<NewMessage> messages) {
-        Rows<Map.Entry<Long, Instant>> ids = pipeline.call(ADD_DETOURS,
-            row -> Map.entry(row.getLong("id"), Columns.instant(row, "pushed_at")),
+        Rows<Map.Entry<Long, Instant>> ids = pipeline.write(ADD_DETOURS, IntakeRepository::idAndInstant,
             Written.PUSHED.parameters(messages, queue.queueId(), queue.queueId(), queue.place(), queue.writer(),
                 SqlArray.texts(messages, NewMessage::transactionId), SqlArray.texts(messages, NewMessage::payload)));
         return () -> {
@@ -112,6 +112,11 @@ public class IntakeRepository extends PipelineRepository {
             return ids.list().stream().sorted(Map.Entry.comparingByKey())
                 .map(one -> detoured(one.getKey(), one.getValue(), queue, stored.next())).toList();
         };
+    }
+
+    private static Map.Entry<Long, Instant> idAndInstant(String row) {
+        String[] fields = row.split(" ", -1);
+        return Map.entry(Long.valueOf(fields[0]), Instant.EPOCH.plus(Long.parseLong(fields[1]), ChronoUnit.MICROS));
     }
 
     /** Only a dedup window needs the instant of the push, and a message is cheaper without it. */

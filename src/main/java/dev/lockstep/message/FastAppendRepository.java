@@ -35,7 +35,7 @@ public class FastAppendRepository extends PipelineRepository {
     private static final int MAX_CHARACTERS = 65_536;
 
     private static final String APPEND = """
-        select f.partition_id, f.message_offset, f.was_empty, f.created_micros
+        select concat_ws(' ', f.partition_id, f.message_offset, f.created_micros, f.was_empty)
         from (select ?::bigint, ?::tid, ?::xid, ?::text, ?::bigint, ?::text, ?::text, ?::bigint)
             as m (queue_id, place, writer, partition, id_end, transaction_id, payload, bytes)
         cross join unnest(?, ?, ?, ?, ?, ?) as a (trace_id, producer_sub, trace_context, headers, priority, ttl)
@@ -60,7 +60,8 @@ public class FastAppendRepository extends PipelineRepository {
 
     /** Like {@link MessageRepository#lockAndLoad}, but the message may be stored when the pipeline has run. The state tells. */
     public Supplier<PushState> appendOrLoad(Pipeline pipeline, UUID tenant, List<NewMessage> all) {
-        if (all.size() > 1 || !planner.prefersFunctions()) {
+        // if other writes follow, the message goes with them
+        if (all.size() > 1 || pipeline.expectsAnother() || !planner.prefersFunctions()) {
             pipeline.expectAnother();
             if (planner.prefersFunctions() && all.stream().allMatch(one -> one.target().equals(all.get(0).target()))) {
                 pipeline.query(WAIT_IN_LINE, row -> true, all.get(0).partition(), tenant, all.get(0).queue());
@@ -73,15 +74,20 @@ public class FastAppendRepository extends PipelineRepository {
             return load(pipeline, tenant, message);
         }
         long random = MessageIds.random();
-        Rows<LockedPartition> appended = pipeline.call(APPEND,
-            row -> new LockedPartition(row.getLong("partition_id"), queue.queueId(), row.getLong("message_offset"),
-                row.getLong("created_micros"), false, queue.retentionSeconds() != null && row.getBoolean("was_empty"), false, null, 0,
-                queue.isOrdered(), 0),
+        Rows<LockedPartition> appended = pipeline.write(APPEND, row -> beforeAppend(queue, row.split(" ", -1)),
             Written.PUSHED.parameters(List.of(message), queue.queueId(), queue.place(), queue.writer(), message.partition(),
                 MessageIds.of(0, 0, random).getLeastSignificantBits(), message.transactionId(), message.payload(),
                 message.storedBytes(message.payload().getBytes(StandardCharsets.UTF_8))));
         return () -> appended.first().map(before -> new PushState(Map.of(message.target(), before), Map.of(), random, Set.of()))
             .orElseGet(() -> runAlone(general -> load(general, tenant, message)).get());
+    }
+
+    private static LockedPartition beforeAppend(Version queue, String[] row) {
+        long offset = Long.parseLong(row[1]);
+        long createdMicros = Long.parseLong(row[2]);
+        boolean wasEmpty = row[3].equals("t");
+        return new LockedPartition(Long.parseLong(row[0]), queue.queueId(), offset, createdMicros, false,
+            queue.retentionSeconds() != null && wasEmpty, false, null, 0, queue.isOrdered(), 0);
     }
 
     /** Whether a queue that has set these options has no say before a message is stored, so that it can be stored unseen. */

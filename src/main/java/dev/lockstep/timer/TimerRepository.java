@@ -184,7 +184,9 @@ public class TimerRepository extends PipelineRepository {
         TimerState state = runAlone(load -> lockAndLoad(load, caller.tenant(), all.stream().map(Scheduled::timer).toList())).get();
         List<Scheduled> unseen = all.stream()
             .filter(one -> !state.stored().get(TimerKey.of(one.timer())).messageId().equals(one.messageId())).toList();
-        run(write -> schedule(write, caller, unseen, state));
+        Pipeline write = new Pipeline();
+        schedule(write, caller, unseen, state);
+        runAsUpdate(write);
         return unseen;
     }
 

@@ -68,6 +68,11 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
         return handler == null ? List.of() : handler.held();
     }
 
+    /** The messages that a handler copies to the archive. */
+    List<HeldMessage> archived() {
+        return handler == null ? List.of() : handler.archived();
+    }
+
     StepCall with(CallRights restricted) {
         return new StepCall(caller, step, acks, messages, pop, key, handler, isAtCommit, restricted);
     }
@@ -104,6 +109,11 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
     boolean mayWrite() {
         return !step.operations().isEmpty() || !step.timers().isEmpty() || !step.positions().isEmpty()
             || step.keys().stream().anyMatch(KeyOperation.Write.class::isInstance);
+    }
+
+    /** Whether it usually needs a second round trip for its writes. */
+    boolean writesAfterLoad() {
+        return mayWrite() && !isOnePush();
     }
 
     /** Gives acks without a lease the one that the step names, if it names only one (contract section A.3). */
@@ -152,7 +162,7 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
         int parts = step.operations().size() + step.keys().size() + step.timers().size();
         return parts > 0 && parts <= MAX_BATCHED_PARTS && characters() <= MAX_BATCHED_CHARACTERS && step.positions().isEmpty()
             && step.keys().stream().allMatch(KeyOperation.SingleKey.class::isInstance) && (pop == null || pop.fitsBatch())
-            && (handler == null || handler.archived().isEmpty());
+            && archived().isEmpty();
     }
 
     private long characters() {

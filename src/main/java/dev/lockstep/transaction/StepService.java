@@ -16,7 +16,6 @@ import dev.lockstep.message.PushDecision;
 import dev.lockstep.message.PushState;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
-import dev.lockstep.platform.database.NativeQueryRepository;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.security.Caller;
@@ -61,8 +60,6 @@ public class StepService {
     @Inject
     private StepRepository steps;
     @Inject
-    private NativeQueryRepository jpa;
-    @Inject
     private CursorRepository cursors;
     @Inject
     private PopService pops;
@@ -94,8 +91,8 @@ public class StepService {
     public Outcome applyWithPop(StepCall call) {
         Pipeline load = new Pipeline();
         BooleanSupplier wasHeld = call.held().isEmpty() ? () -> true : held.complete(load, call.held());
-        if (call.handler() != null) {
-            call.handler().archived().forEach(message -> held.archive(load, message));
+        if (!call.writesAfterLoad()) {
+            held.archive(load, call.archived());
         }
         State state = steps.begin(load, call);
         if (!wasHeld.getAsBoolean()) {
@@ -193,13 +190,14 @@ public class StepService {
         if (!acks.isEmpty() || !state.targets().isEmpty()) {
             cursors.write(pipeline, decisions.stream().map(StepDecision::cursors).toList(), acks);
         }
+        calls.stream().filter(StepCall::writesAfterLoad).forEach(call -> held.archive(pipeline, call.archived()));
         List<PushDecision.Result> results = append(pipeline, calls, state);
         // a step that began before the history was turned on may not know its transactionIds
         if (history.isOn() && !calls.isEmpty() && results.stream().noneMatch(result -> result.status() == PushDecision.Status.DETOURED)) {
             Iterator<String> transactionIds = results.stream().map(PushDecision.Result::transactionId).iterator();
             history.add(pipeline, caller, decisions.stream().map(decision -> decision.recorded(transactionIds)).toList());
         }
-        jpa.write(pipeline);
+        steps.runAsUpdate(pipeline);
         Iterator<TimerSet> timer = timersSet.get().iterator();
         Pipeline reads = new Pipeline();
         List<PopCall> wanted = calls.stream().map(StepCall::pop).filter(Objects::nonNull).map(StepPop::call).toList();

@@ -3,9 +3,10 @@ package dev.lockstep.worker;
 import org.junit.platform.suite.api.SelectClasses;
 import org.junit.platform.suite.api.Suite;
 
-/** The tests of {@code LockstepArchive.withHandlers()}, and two others that replace the deployment. So it is restored only once. */
+/** The tests of {@code LockstepArchive.withHandlers()}, and three others that replace the deployment. So it is restored only once. */
 @Suite
-@SelectClasses(names = {"dev.lockstep.pop.UndeployIT", "dev.lockstep.platform.security.UndeclaredRouteIT"}, value = {
+@SelectClasses(names = {"dev.lockstep.pop.UndeployIT", "dev.lockstep.platform.security.UndeclaredRouteIT",
+    "dev.lockstep.intake.WrittenByJpaIT"}, value = {
     HandlerStepIT.class, HandlerTransactionsIT.class, HandlerWorkQueuesIT.class, KilledConnectionsIT.class,
     LeaseRenewalIT.class, RegularModeIT.class, TransactionalOutcomesIT.class})
 public class AllScriptedIT {

@@ -1,7 +1,7 @@
 package dev.lockstep.platform.database;
 
 import dev.lockstep.platform.error.Causes;
-import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.persistence.EntityManager;
 import jakarta.persistence.FlushModeType;
 import jakarta.persistence.PersistenceException;
 import jakarta.persistence.Query;
@@ -16,30 +16,43 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs writes as native queries of JPA. Instants are sent as texts, so the statements must cast them. */
 @NullMarked
-@ApplicationScoped
-public class NativeQueryRepository extends PipelineRepository {
-    /**
-     * Runs the statements as one query. Only a statement that returns rows needs a query of its own. No rows are read, and JPA tells only
-     * the count of the first statement. A pipeline must have run before, with no SQL of an application since.
-     *
-     * @throws DatabaseException if a statement fails; the transaction must then roll back
-     */
-    public void write(Pipeline writes) {
+final class NativeQueryRepository {
+    private NativeQueryRepository() {
+    }
+
+    /** Runs one of {@link Pipeline#asQueries}. */
+    static void update(EntityManager entities, Pipeline statements) {
         try {
-            writes.asQueries(planner).forEach(this::execute);
+            Query query = query(entities, statements.form(), statements.parameters());
+            if (statements.returnsRows()) {
+                query.getResultList();
+            } else {
+                statements.countFirst(query.executeUpdate());
+            }
         } catch (PersistenceException e) {
-            FullDisk.note(e);
-            throw Causes.of(e).filter(SQLException.class::isInstance).findFirst()
-                .<RuntimeException>map(cause -> new DatabaseException((SQLException) cause)).orElse(e);
+            throw translated(e);
         }
     }
 
-    private void execute(Pipeline statements) {
-        SingleRow form = statements.form();
+    /** Runs one of {@link Pipeline#asRoundTrips} that has a write. */
+    static void select(EntityManager entities, Pipeline statements) {
+        try {
+            List<?> rows = query(entities, statements.union(), statements.parameters()).getResultList();
+            statements.takeUnion(rows.stream().map(Object[].class::cast).toList());
+        } catch (PersistenceException e) {
+            throw translated(e);
+        }
+    }
+
+    private static RuntimeException translated(PersistenceException e) {
+        return Causes.of(e).filter(SQLException.class::isInstance).findFirst()
+            .<RuntimeException>map(cause -> new DatabaseException((SQLException) cause)).orElse(e);
+    }
+
+    private static Query query(EntityManager entities, SingleRow form, List<Object> values) {
         // they concern no entity, so Hibernate need neither flush any, nor go through all for their caches
-        Query query = unguarded.createNativeQuery(form.sql()).setFlushMode(FlushModeType.COMMIT)
+        Query query = entities.createNativeQuery(form.sql()).setFlushMode(FlushModeType.COMMIT)
             .setHint(HibernateHints.HINT_NATIVE_SPACES, "none");
-        List<Object> values = statements.parameters();
         for (int i = 0; i < values.size(); i++) {
             if (!(values.get(i) instanceof SqlArray array)) {
                 setScalar(query, i + 1, values.get(i), "text");
@@ -49,11 +62,7 @@ public class NativeQueryRepository extends PipelineRepository {
                 query.setParameter(i + 1, array.elements());
             }
         }
-        if (statements.returnsRows()) {
-            query.getResultList();
-        } else {
-            statements.countFirst(query.executeUpdate());
-        }
+        return query;
     }
 
     /** A null gets the type of other values: with another type, the statement would be prepared again. */

@@ -14,9 +14,11 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
- * Statements that a {@link PipelineRepository} sends to the database in one round trip.
+ * Statements that a {@link PipelineRepository} sends to the database in one round trip. A {@link #write} may divide them into more.
  *
  * <p>Under READ COMMITTED each statement has its own snapshot, so a statement sees what the one before it waited for. Lock rows first and
  * read them in a later statement. Tables and functions are named with their {@link Schema}: {@code lockstep.message}. A parameter is a
@@ -36,7 +38,15 @@ public final class Pipeline {
     private boolean hasProbe;
     private boolean joinsQueues;
 
-    private record Result<T>(String sql, Object[] values, Rows<T> rows, RowReader<T> reader) {
+    private record Result<T>(String sql, Object[] values, Rows<T> rows, RowReader<T> reader, Optional<NativeForm<T>> nativeForm) {
+        boolean isWrite() {
+            return nativeForm.isPresent() && nativeForm.get().isWrite();
+        }
+
+        void take(List<String> texts) {
+            rows.fill(texts.stream().map(nativeForm.orElseThrow().reader()).toList());
+        }
+
         void take(PreparedStatement statement) throws SQLException {
             if (reader == null) {
                 rows.changed(statement.getUpdateCount());
@@ -90,6 +100,11 @@ public final class Pipeline {
     /** Promises that another pipeline with kept plans runs before any SQL of an application, or that the transaction rolls back. */
     public void expectAnother() {
         isFollowed = true;
+    }
+
+    /** Whether {@link #expectAnother} was called. */
+    public boolean expectsAnother() {
+        return isFollowed;
     }
 
     /** Limits the wait for each lock to 50 ms, from here to the end of the transaction. */
@@ -148,8 +163,36 @@ public final class Pipeline {
         add(statement, null);
     }
 
+    /** The same for a constant one that a query can replace, so that it can share the round trip of a {@link #write}. */
+    public void command(String statement, String asQuery) {
+        add(new Result<>(statement, new Object[0], new Rows<>(), null, Optional.of(NativeForm.ofEffect(asQuery))));
+    }
+
+    /** Adds a query of one text that reads no table. It can share the round trip of a {@link #write}. */
+    public Rows<String> text(String query) {
+        return add(new NativeForm<>(query, text -> text, false));
+    }
+
+    /**
+     * Adds a {@link #call} that writes a part of a step, and that JPA therefore sends. It must obey the rules of {@link NativeForm}.
+     * Ordinary statements before and behind it take round trips of their own.
+     */
+    public <T> Rows<T> write(String query, Function<String, T> reader, Object... values) {
+        return add(new NativeForm<>(query, reader, true), values);
+    }
+
+    /** Adds a {@link #write} whose function needs the planner's settings. It must return one row, which nobody reads. */
+    public void writeWithSettings(String query, Object... values) {
+        readsTables = true;
+        write(query, text -> text, values);
+    }
+
+    private <T> Rows<T> add(NativeForm<T> form, Object... values) {
+        return add(new Result<>(form.query(), values, new Rows<>(), row -> form.reader().apply(row.getString(1)), Optional.of(form)));
+    }
+
     private <T> Rows<T> add(String statement, RowReader<T> reader, Object... values) {
-        return add(new Result<>(statement, values, new Rows<>(), reader));
+        return add(new Result<>(statement, values, new Rows<>(), reader, Optional.empty()));
     }
 
     private <T> Rows<T> add(Result<T> result) {
@@ -177,7 +220,10 @@ public final class Pipeline {
     /** Divides the statements, with what the planner needs around them, into queries of JPA: several in one only if none returns rows. */
     List<Pipeline> asQueries(Planner planner) {
         List<Pipeline> queries = new ArrayList<>();
-        for (Result<?> next : isEmpty() ? results : framed(planner.frame(planning, isFollowed).withoutRows(), planner).results) {
+        for (Result<?> one : isEmpty() ? results : framed(planner.frame(planning, isFollowed).withoutRows(), planner).results) {
+            // Citus allows no volatile function in the silent form
+            Result<?> next = one.isWrite() && planner.makesSettings()
+                ? new Result<>(Planner.Frame.silent(one.sql()), one.values(), new Rows<>(), null, Optional.empty()) : one;
             if (queries.isEmpty() || next.reader() != null || queries.get(queries.size() - 1).returnsRows()) {
                 queries.add(new Pipeline());
             }
@@ -186,17 +232,67 @@ public final class Pipeline {
         return queries;
     }
 
+    /** Divides the statements, with what the planner needs around them, into those that JPA sends and those between them. */
+    List<Pipeline> asRoundTrips(Planner planner) {
+        Pipeline all = framed(planner.frame(readsTables || planner.isBorrowed() ? planning : Planner.Mode.COMMANDS, isFollowed), planner);
+        List<Pipeline> trips = hasWrite() ? all.divided(planner.makesSettings()) : List.of(all);
+        trips.forEach(trip -> trip.hasProbe = hasProbe);
+        return trips;
+    }
+
+    /** @param takesNeighbours whether a write takes the statements beside it along, as far as they have a native form */
+    private List<Pipeline> divided(boolean takesNeighbours) {
+        List<Pipeline> trips = new ArrayList<>();
+        for (int i = 0; i < results.size(); i++) {
+            if (i == 0 || isNative(i, takesNeighbours) != isNative(i - 1, takesNeighbours)) {
+                trips.add(another());
+            }
+            trips.get(trips.size() - 1).add(results.get(i));
+        }
+        return trips;
+    }
+
+    private boolean isNative(int index, boolean takesNeighbours) {
+        return takesNeighbours ? reachesWrite(index, 1) || reachesWrite(index, -1) : results.get(index).isWrite();
+    }
+
+    private boolean reachesWrite(int from, int direction) {
+        for (int i = from; i >= 0 && i < results.size() && results.get(i).nativeForm().isPresent(); i += direction) {
+            if (results.get(i).isWrite()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    boolean hasWrite() {
+        return results.stream().anyMatch(Result::isWrite);
+    }
+
+    /** The one query of a round trip that has a write. */
+    SingleRow union() {
+        return form(NativeForm.union(results.stream().map(result -> result.nativeForm().orElseThrow().query()).toList()));
+    }
+
+    /** Gives each statement its rows of the {@link #union}. */
+    void takeUnion(List<Object[]> rows) {
+        for (int i = 0; i < results.size(); i++) {
+            Integer part = i;
+            results.get(i).take(rows.stream().filter(row -> part.equals(row[0])).map(row -> (String) row[1]).toList());
+        }
+    }
+
     private Pipeline framed(Planner.Frame frame, Planner planner) {
         Planner.Frame joins = joinsQueues ? QueueJoins.frame(planner) : Planner.Frame.NONE;
         Pipeline framed = another();
         if (setsIsolationLevel) {
             framed.command(IsolationLevel.SET);
         }
-        frame.before().ifPresent(framed::command);
+        frame.before().ifPresent(query -> framed.command(query, query));
         joins.before().ifPresent(framed::command);
         results.forEach(framed::add);
         joins.after().ifPresent(framed::command);
-        frame.after().ifPresent(framed::command);
+        frame.after().ifPresent(query -> framed.command(query, query));
         return framed;
     }
 
@@ -225,30 +321,37 @@ public final class Pipeline {
         if (planning != Planner.Mode.KEPT_PLANS) {
             return new SingleRow(JoinedStatements.join(statements), new BitSet());
         }
-        String sql = JoinedStatements.of(statements);
+        return form(JoinedStatements.of(statements));
+    }
+
+    private SingleRow form(String sql) {
         return SingleRow.fits(parameters) ? SingleRow.of(sql, parameters) : new SingleRow(sql, new BitSet());
     }
 
-    void runOn(Connection connection, Schema schema, Planner planner) {
-        Pipeline all = framed(planner.frame(readsTables || planner.isBorrowed() ? planning : Planner.Mode.COMMANDS, isFollowed), planner);
-        SingleRow form = all.form();
+    /** Runs one of {@link #asRoundTrips} that has no write. */
+    void runOn(Connection connection, Schema schema) {
+        SingleRow form = form();
         try (PreparedStatement statement = connection.prepareStatement(schema.sql(form.sql()))) {
             for (int i = 0; i < parameters.size(); i++) {
                 bind(statement, form, i);
             }
             statement.execute();
-            for (Result<?> result : all.results) {
+            for (Result<?> result : results) {
                 result.take(statement);
                 statement.getMoreResults();
             }
         } catch (SQLException e) {
-            if (READ_ONLY_SERVER.equals(e.getSQLState())) {
-                drop(connection);
-            }
+            dropIfReadOnly(connection, e.getSQLState());
             if (hasProbe && LockWait.isShort() && DatabaseFailure.isLockTimeout(e) && endedInProbe(connection)) {
                 LockWait.exceededOwnTimeout();
             }
             throw new DatabaseException(e);
+        }
+    }
+
+    static void dropIfReadOnly(Connection connection, String sqlState) {
+        if (READ_ONLY_SERVER.equals(sqlState)) {
+            drop(connection);
         }
     }
 

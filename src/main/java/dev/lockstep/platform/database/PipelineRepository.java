@@ -11,6 +11,8 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Consumer;
@@ -57,6 +59,22 @@ public abstract class PipelineRepository {
                 pipeline.startWith(guard.take());
             }
             send(pipeline);
+        }
+    }
+
+    /**
+     * Runs the statements as one native query of JPA. Only a statement that returns rows needs a query of its own. No rows are read, and JPA
+     * tells only the count of the first statement. Instants are sent as texts, so the statements must cast them. A pipeline must have run
+     * before, with no SQL of an application since.
+     *
+     * @throws DatabaseException if a statement fails; the transaction must then roll back
+     */
+    public void runAsUpdate(Pipeline writes) {
+        try {
+            writes.asQueries(planner).forEach(query -> NativeQueryRepository.update(unguarded, query));
+        } catch (DatabaseException e) {
+            FullDisk.note(e);
+            throw e;
         }
     }
 
@@ -133,12 +151,34 @@ public abstract class PipelineRepository {
             pipeline.startWith(limit);
         }
         try {
-            unguarded.unwrap(Session.class).doWork(connection -> {
-                borrowed.refuseIfBorrowed();
-                pipeline.runOn(connection, schema, planner);
-            });
+            for (Pipeline trip : pipeline.asRoundTrips(planner)) {
+                unguarded.unwrap(Session.class).doWork(connection -> send(trip, connection));
+            }
         } catch (DatabaseException e) {
             FullDisk.note(e);
+            throw e;
+        }
+    }
+
+    private void send(Pipeline trip, Connection connection) {
+        borrowed.refuseIfBorrowed();
+        if (!trip.hasWrite()) {
+            trip.runOn(connection, schema);
+            return;
+        }
+        try {
+            // Hibernate closes the pool's handle after the query
+            sendByJpa(trip, DriverConnection.of(connection));
+        } catch (SQLException e) {
+            throw new DatabaseException(e);
+        }
+    }
+
+    private void sendByJpa(Pipeline trip, Connection ofDriver) {
+        try {
+            NativeQueryRepository.select(unguarded, trip);
+        } catch (DatabaseException e) {
+            Pipeline.dropIfReadOnly(ofDriver, e.sqlState());
             throw e;
         }
     }

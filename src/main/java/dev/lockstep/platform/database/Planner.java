@@ -76,7 +76,7 @@ public class Planner {
             return new Frame(before.map(Frame::silent), after.map(Frame::silent));
         }
 
-        private static String silent(String query) {
+        static String silent(String query) {
             return SILENT.computeIfAbsent(query,
                 any -> "delete from lockstep.system_switch where (select s::text from (" + query + ") s) = ''");
         }

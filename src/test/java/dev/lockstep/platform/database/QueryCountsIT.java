@@ -86,7 +86,7 @@ class QueryCountsIT {
 
     /** With the handler's own inserts. On a work queue, the lease has its own transaction, which many jobs share under load. */
     @ParameterizedTest
-    @CsvSource({"ordered, 1, 1, 12", "work, 1, 2, 17", "lists, " + CountedHandlers.LIST + ", 1, 19"})
+    @CsvSource({"ordered, 1, 1, 11", "work, 1, 2, 15", "lists, " + CountedHandlers.LIST + ", 1, 19"})
     void aJobOfAHandler(String queue, int messages, int transactions, int queries) {
         int ofPush = usual(() -> push("pushed", messages));
         assertEquals(queries, usual(() -> count(1 + transactions, () -> broker.push(items(queue, messages)))) - ofPush);
