@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 final class ConsumerJvm implements AutoCloseable {
     private static final String DONE = "Turn done: ";
 
-    enum Work { SPRING_LISTS, BATCHED_ACKS, DB_SCHEDULER, ARTEMIS }
+    enum Work { SPRING_LISTS, BATCHED_ACKS, DB_SCHEDULER, ARTEMIS, WORK_QUEUE, ONE_PARTITION, SOME_LONG_JOBS }
 
     private interface Turn {
         Totals take(Duration length) throws Exception;
@@ -57,6 +57,9 @@ final class ConsumerJvm implements AutoCloseable {
         Turn turn = switch (Work.valueOf(arguments[0])) {
             case SPRING_LISTS -> new JobTurns(bench, SpringJobs.lists(bench, name, 16))::turn;
             case BATCHED_ACKS -> length -> PlainScenario.turn(bench, PlainScenario.BATCHED, length);
+            case WORK_QUEUE -> length -> PlainScenario.turn(bench, PlainScenario.CLIENT, length);
+            case ONE_PARTITION -> length -> PlainScenario.turn(bench, PlainScenario.PARTITION, length);
+            case SOME_LONG_JOBS -> length -> PlainScenario.turn(bench, SomeLongJobs.SIDE, length);
             case DB_SCHEDULER -> peer("SchedulerJobs", bench, name);
             case ARTEMIS -> peer("ArtemisJobs", bench, name);
         };

@@ -24,6 +24,29 @@ class ConsumersBenchmark {
     /** Both sides use this build's server. */
     @Test
     void libraries() throws IOException {
+        compare(List.of(Work.SPRING_LISTS, Work.BATCHED_ACKS), "the baseline's libraries", TUNING, classPathOfBaseline());
+    }
+
+    /** Consumers without options. Each side has the libraries and the server of its build. */
+    @Test
+    void defaults() throws IOException {
+        BenchOptions options = BenchOptions.of(System::getProperty);
+        String classPath = classPathOfBaseline();
+        List<Work> kinds = options.scenarios().isEmpty() ? List.of(Work.WORK_QUEUE, Work.ONE_PARTITION, Work.SOME_LONG_JOBS)
+            : options.scenarios().stream().map(Work::valueOf).toList();
+        try (ServerProcess server = Bench.prepared(options, ServerProcess.named("bench-consumers")).start();
+                Baseline baseline = new Baseline(options, Path.of(System.getProperty("bench.baseline")))) {
+            Bench bench = Bench.of(options, server);
+            for (Work work : kinds) {
+                try (ConsumerJvm own = new ConsumerJvm(bench, work, TUNING, CLASS_PATH);
+                        ConsumerJvm other = new ConsumerJvm(baseline.bench(), work, TUNING, classPath)) {
+                    System.out.println(work + ", against the baseline: " + byTurns(own, other, options.slices()));
+                }
+            }
+        }
+    }
+
+    private static String classPathOfBaseline() {
         List<String> classPath = new ArrayList<>();
         for (String module : List.of("api", "client", "spring")) {
             Path classes = Path.of(System.getProperty("bench.baseline", "missing"), "src", module, "target", "classes");
@@ -32,8 +55,7 @@ class ConsumersBenchmark {
         }
         List.of(CLASS_PATH.split(File.pathSeparator, -1)).stream()
             .filter(entry -> !entry.matches(".*/src/(api|client|spring)/target/.*")).forEach(classPath::add);
-        compare(List.of(Work.SPRING_LISTS, Work.BATCHED_ACKS), "the baseline's libraries", TUNING,
-            String.join(File.pathSeparator, classPath));
+        return String.join(File.pathSeparator, classPath);
     }
 
     @Test

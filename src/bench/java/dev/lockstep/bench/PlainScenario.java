@@ -12,6 +12,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record PlainScenario(String name, Side product) implements Scenario {
     static final Side CLIENT = client(0, false, false);
+    static final Side PARTITION = client(1, false, false);
     static final Side BATCHED = client(0, true, false);
     /** Only the profile {@code bench} has the peer's library, and compiles this class. */
     static final Side SCHEDULER = bench -> (PlainJobs) Class.forName(Jobs.class.getPackageName() + ".SchedulerPlainJobs")
@@ -26,7 +27,7 @@ record PlainScenario(String name, Side product) implements Scenario {
             new PlainScenario("plain-traced-batched", client(0, true, true)),
             new PlainScenario("plain-ordered", client(100, false, false)),
             new PlainScenario("plain-ordered-batched", client(100, true, false)),
-            new PlainScenario("plain-partition", client(1, false, false)),
+            new PlainScenario("plain-partition", PARTITION),
             new PlainScenario("plain-partition-batched", client(1, true, false)),
             new PlainScenario("plain-spring", bench -> new SpringPlainJobs(bench, false)),
             new PlainScenario("plain-spring-batched", bench -> new SpringPlainJobs(bench, true)));
