@@ -30,6 +30,7 @@ final class Completion {
     final Owner owner;
     /** When its job began. */
     final long begunAt;
+    final long finishedAt = System.nanoTime();
     final Leased message;
     final Step step;
     /** The finished messages before this one in its run. */

@@ -21,7 +21,7 @@ final class SharedCalls {
         /** Returns how much longer the call must wait. With 0 or less, it starts now. */
         long waitOf(Call call, int callsUnderWay, int membersUnderWay, long sinceLastStart);
 
-        default void noteCall(long took) {
+        default void noteEnd(Call call, long took) {
         }
     }
 
@@ -135,7 +135,7 @@ final class SharedCalls {
                 members -= call.members.size();
                 room.release(call.members.size());
             }
-            pace.noteCall(System.nanoTime() - call.startedAt);
+            pace.noteEnd(call, System.nanoTime() - call.startedAt);
             isDue.signalAll();
             hasFewer.signalAll();
         } finally {

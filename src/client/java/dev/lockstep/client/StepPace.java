@@ -1,5 +1,7 @@
 package dev.lockstep.client;
 
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.NullMarked;
@@ -7,6 +9,9 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Decides when a shared step is sent beside those under way. If the server is merely far away, no slot should wait for a second round trip.
  * If it is busy, it should get few calls. Times are in nanoseconds. It is not thread-safe.
+ *
+ * <p>The steps of one work queue commit one after the other, so two half steps take almost twice as long as a whole one. If its jobs are
+ * much shorter than a step, all slots therefore share one.
  */
 @NullMarked
 final class StepPace implements SharedCalls.Pace {
@@ -18,6 +23,8 @@ final class StepPace implements SharedCalls.Pace {
     private static final long MAX_GAP = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long MAX_JOINING = TimeUnit.MILLISECONDS.toNanos(4);
     private static final long MAX_CONGESTION = TimeUnit.MILLISECONDS.toNanos(100);
+    /** A server that never answers sooner is far away. */
+    private static final long NEAR = TimeUnit.MILLISECONDS.toNanos(8);
 
     /**
      * What the other slots do.
@@ -35,6 +42,11 @@ final class StepPace implements SharedCalls.Pace {
     private long fastest;
     /** The moving average of the time by which steps exceeded {@link #fastest}. */
     private long congestion;
+    /** The moving average of the jobs' durations. None counts for more than {@link #fastest}, so a rare long job changes little. */
+    private long usualJob;
+    /** The slots of the last step that have not finished another job yet. */
+    private final Set<Thread> returning = new HashSet<>();
+    private long lastEndAt = System.nanoTime();
 
     StepPace(int concurrency, IntSupplier engagedSlots) {
         this.concurrency = concurrency;
@@ -43,7 +55,16 @@ final class StepPace implements SharedCalls.Pace {
 
     @Override
     public boolean isFull(SharedCalls.Call call) {
-        return call.acks >= BatchPace.MAX_ACKS || isFull(call.members.size(), call.characters);
+        return call.acks >= BatchPace.MAX_ACKS || (isWhole(call) ? call.members.size() >= concurrency || call.characters >= MAX_CHARACTERS
+            : isFull(call.members.size(), call.characters));
+    }
+
+    private boolean isWhole(SharedCalls.Call call) {
+        return prefersWholeSteps() && !call.members.get(0).message.lease().isOrdered();
+    }
+
+    boolean prefersWholeSteps() {
+        return concurrency <= MAX_ACKS && fastest < NEAR && usualJob < fastest / 3;
     }
 
     /** Half of the slots fill a step, so that the other half work while it is under way. */
@@ -52,7 +73,21 @@ final class StepPace implements SharedCalls.Pace {
     }
 
     @Override
-    public void noteCall(long took) {
+    public void noteEnd(SharedCalls.Call call, long took) {
+        noteCall(took);
+        lastEndAt = System.nanoTime();
+        returning.clear();
+        for (Completion member : call.members) {
+            noteJob(member.finishedAt - member.begunAt);
+            returning.add(member.thread);
+        }
+    }
+
+    void noteJob(long took) {
+        usualJob = (15 * usualJob + Math.min(took, fastest)) / 16;
+    }
+
+    void noteCall(long took) {
         long beyond = Math.min(took - fastest, MAX_CONGESTION);
         // the minimum rises slowly, in case the network's latency has grown
         fastest = fastest == 0 || beyond < 0 ? took : fastest + beyond / 1024;
@@ -63,7 +98,22 @@ final class StepPace implements SharedCalls.Pace {
     public long waitOf(SharedCalls.Call call, int callsUnderWay, int membersUnderWay, long sinceLastStart) {
         long now = System.nanoTime();
         Others others = new Others(callsUnderWay, membersUnderWay, engagedSlots.getAsInt() - membersUnderWay - call.members.size());
+        if (isWhole(call)) {
+            call.members.forEach(member -> returning.remove(member.thread));
+            return waitOfWhole(others, returning.size(), now - call.firstJoinedAt, now - lastEndAt);
+        }
         return waitOf(others, call.firstJoinedAt - call.members.get(0).begunAt, now - call.firstJoinedAt, now - call.lastJoinedAt);
+    }
+
+    /**
+     * A whole step waits for the one under way, unless that is late. It then waits a moment for the slots that have just got their jobs,
+     * and never for those that were busy before.
+     */
+    long waitOfWhole(Others others, int justServed, long sinceFirstAck, long sinceLastEnd) {
+        if (others.calls() > 0) {
+            return 2 * fastest + congestion - sinceFirstAck;
+        }
+        return Math.min(justServed, others.working()) > 0 ? Math.min(MAX_GAP, fastest) - sinceLastEnd : 0;
     }
 
     /**

@@ -46,7 +46,7 @@ final class HeldAcks implements SharedCalls.Pace {
     }
 
     @Override
-    public void noteCall(long took) {
-        usual.noteCall(took);
+    public void noteEnd(SharedCalls.Call call, long took) {
+        usual.noteEnd(call, took);
     }
 }

@@ -59,6 +59,35 @@ class StepPaceTest {
         assertEquals(0, pace.waitOf(new Others(1, 31, 0), 0, 0, 0));
     }
 
+    @ParameterizedTest
+    @CsvSource({"16, 3, 0, true", "40, 3, 0, true", "41, 3, 0, false", "16, 3, 2, false", "16, 25, 0, false"})
+    void allSlotsShareAStepIfJobsAreShortAndTheServerIsNear(int slots, long stepMillis, long jobMillis, boolean isWhole) {
+        StepPace own = new StepPace(slots, () -> 0);
+        own.noteCall(stepMillis * MILLI);
+        IntStream.range(0, 199).forEach(job -> own.noteJob(jobMillis * MILLI));
+        own.noteJob(200 * MILLI);
+
+        assertEquals(isWhole, own.prefersWholeSteps());
+    }
+
+    @Test
+    void aWholeStepWaitsOnlyForSlotsThatHaveJustGotAJob() {
+        note(1, 3);
+
+        assertEquals(2 * MILLI, pace.waitOfWhole(new Others(0, 0, 5), 2, 0, 0));
+        assertEquals(0, pace.waitOfWhole(new Others(0, 0, 5), 2, 0, 2 * MILLI));
+        assertEquals(0, pace.waitOfWhole(new Others(0, 0, 5), 0, 0, 0));
+        assertEquals(0, pace.waitOfWhole(new Others(0, 0, 0), 2, 0, 0));
+    }
+
+    @Test
+    void aWholeStepWaitsForTheOneUnderWayUnlessThatIsLate() {
+        note(1, 3);
+
+        assertEquals(6 * MILLI, pace.waitOfWhole(new Others(1, 8, 0), 0, 0, 0));
+        assertEquals(0, pace.waitOfWhole(new Others(1, 8, 0), 0, 6 * MILLI, 0));
+    }
+
     @Test
     void anotherStepStartsBesideThoseThatHang() {
         note(1, 5);
