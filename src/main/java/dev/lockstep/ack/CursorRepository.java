@@ -55,9 +55,11 @@ public class CursorRepository extends PipelineRepository {
     /** Decides which leases are live, so it comes after the statements that wait for locks. */
     private static final String NOW = "select clock_timestamp() as now";
 
+    /** Has the clock too, which saves a statement. */
     private static final String PARTITIONS = """
         select p.id, q.id as queue_id, q.tenant, q.name as queue, p.log_start, p.next_offset, q.retry_limit, q.dead_letter_queue,
-            q.retry_backoff, q.ordered or p.name <> 'Default' as is_ordered, q.max_leased > 0 or q.ordered as holds_others_back
+            q.retry_backoff, q.ordered or p.name <> 'Default' as is_ordered, q.max_leased > 0 or q.ordered as holds_others_back,
+            clock_timestamp() as now
         from unnest(?) as a (id)
         cross join lateral %s p
         cross join lateral (
@@ -90,6 +92,9 @@ public class CursorRepository extends PipelineRepository {
             from %s p
             cross join lateral (select tenant, name from lockstep.queue where id = p.queue_id offset 0) q
             where a.decrypts and m.encrypted) place on true""".formatted(Newest.of("lockstep.partition", "id", "a.partition_id")));
+
+    private record PartitionRow(AckedPartition partition, Instant now) {
+    }
 
     private record FoundRow(MessageKey key, FoundMessage message) {
     }
@@ -153,14 +158,15 @@ public class CursorRepository extends PipelineRepository {
     private Supplier<AckState> load(Pipeline pipeline, List<Ack> acks, List<Rows<CursorRow>> locked) {
         List<Ack> ofOpen = ofOpenMessages(acks);
         Map<MessageKey, List<AckState.Open>> open = OpenMessageRepository.lock(pipeline, ofOpen);
-        Rows<Instant> now = pipeline.query(NOW, row -> Columns.instant(row, "now"));
         if (acks.isEmpty()) {
-            return () -> state(now, locked, Rows.none(), List.of());
+            Rows<Instant> now = pipeline.query(NOW, row -> Columns.instant(row, "now"));
+            return () -> state(now.list().get(0), locked, Rows.none(), List.of());
         }
-        Rows<AckedPartition> partitions = pipeline.query(PARTITIONS, CursorRepository::partition,
+        Rows<PartitionRow> partitions = pipeline.query(PARTITIONS, row -> new PartitionRow(partition(row), Columns.instant(row, "now")),
             SqlArray.bigints(acks.stream().map(Ack::partitionId).distinct().toList()));
         Supplier<List<FoundRow>> found = find(pipeline, acks.stream().filter(AckState::needsCursor).toList());
         return () -> {
+            Instant now = partitions.first().map(PartitionRow::now).orElseGet(this::now);
             AckState state = withoutConflated(withinFilters(state(now, locked, partitions, found.get()), acks), acks);
             List<Ack> all = acks.stream().filter(state::isOfOpenMessage).toList();
             return withSettled(state.with(all.size() == ofOpen.size() ? open : lockOpen(all)), all);
@@ -232,12 +238,12 @@ public class CursorRepository extends PipelineRepository {
         return runAlone(pipeline -> OpenMessageRepository.lock(pipeline, acks));
     }
 
-    private static AckState state(Rows<Instant> now, List<Rows<CursorRow>> locked, Rows<AckedPartition> partitions, List<FoundRow> found) {
+    private static AckState state(Instant now, List<Rows<CursorRow>> locked, Rows<PartitionRow> partitions, List<FoundRow> found) {
         Map<CursorKey, CursorState> cursors = new HashMap<>();
         locked.forEach(some -> some.list().forEach(row -> cursors.put(row.key(), row.state())));
         Map<Long, AckedPartition> partitionsById = new HashMap<>();
-        partitions.list().forEach(partition -> partitionsById.put(partition.id(), partition));
-        return new AckState(now.first().orElseThrow(), cursors, partitionsById, byMessage(found));
+        partitions.list().forEach(row -> partitionsById.put(row.partition().id(), row.partition()));
+        return new AckState(now, cursors, partitionsById, byMessage(found));
     }
 
     private static Map<MessageKey, List<FoundMessage>> byMessage(List<FoundRow> found) {

@@ -26,6 +26,10 @@ public record Outcome(@Nullable UUID id, @Nullable StepResult result, @Nullable 
         this(id, result, next, refused, false, List.of());
     }
 
+    Outcome with(Delivery popped) {
+        return new Outcome(id, result, popped, refused, retried, warnings);
+    }
+
     /** Throws the refusal, or gives the warnings. So it is for the thread of the step's caller, not for that of a batch. */
     Outcome tell() {
         if (refused != null) {

@@ -238,6 +238,11 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
         return written;
     }
 
+    @Override
+    public boolean isKeptByService() {
+        return true;
+    }
+
     /** Without the popped messages. */
     @Override
     public Object response(Outcome outcome) {

@@ -18,6 +18,7 @@ import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.idempotency.IdempotentCalls;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.wake.AfterCommit;
 import dev.lockstep.pop.PopCall;
@@ -75,6 +76,8 @@ public class StepService {
     private AfterCommit afterCommit;
     @Inject
     private StepHistoryRepository history;
+    @Inject
+    private IdempotentCalls keyed;
     @Inject
     private Settings settings;
 
@@ -197,8 +200,14 @@ public class StepService {
             Iterator<String> transactionIds = results.stream().map(PushDecision.Result::transactionId).iterator();
             history.add(pipeline, caller, decisions.stream().map(decision -> decision.recorded(transactionIds)).toList());
         }
-        steps.runAsUpdate(pipeline);
-        Iterator<TimerSet> timer = timersSet.get().iterator();
+        if (!allTimers.isEmpty()) {
+            // only the write tells whether a timer has replaced another
+            steps.runAsUpdate(pipeline);
+        }
+        Pipeline rest = allTimers.isEmpty() ? pipeline : new Pipeline();
+        List<Outcome> outcomes = outcomes(decisions, state, results.iterator(), timersSet.get().iterator());
+        keyed.keep(rest, calls, outcomes.stream().map(Optional::of).toList());
+        steps.runAsUpdate(rest);
         Pipeline reads = new Pipeline();
         List<PopCall> wanted = calls.stream().map(StepCall::pop).filter(Objects::nonNull).map(StepPop::call).toList();
         Supplier<List<Optional<Delivery>>> claims = wanted.isEmpty() ? List::of
@@ -206,12 +215,18 @@ public class StepService {
         steps.run(reads);
         List<Optional<Delivery>> deliveries = claims.get();
         notifyAfterCommit(decisions, state, deliveries);
-        Iterator<PushDecision.Result> pushed = results.iterator();
+        Iterator<Outcome> written = outcomes.iterator();
         Iterator<Optional<Delivery>> next = deliveries.iterator();
-        Map<KvKey, Long> version = keys.isEmpty() ? Map.of() : state.keys().versions();
+        return calls.stream().map(call -> call.pop() == null ? written.next()
+            : written.next().with(next.next().orElseGet(() -> Delivery.nothing(call.pop().request())))).toList();
+    }
+
+    /** Without the popped messages. */
+    private static List<Outcome> outcomes(List<StepDecision> decisions, State state, Iterator<PushDecision.Result> pushed,
+                                          Iterator<TimerSet> timer) {
+        Map<KvKey, Long> version = state.keys() == null ? Map.of() : state.keys().versions();
         return decisions.stream().map(decision -> new Outcome(UuidCreator.getTimeOrderedEpochPlus1(),
-            decision.result(pushed, version, timer),
-            decision.call().pop() == null ? null : next.next().orElseGet(() -> Delivery.nothing(decision.call().pop().request())), null,
+            decision.result(pushed, version, timer), null, null,
             decision.acks() != null && decision.acks().hasRetries(),
             warnings(decision.call(), state::pushes))).toList();
     }

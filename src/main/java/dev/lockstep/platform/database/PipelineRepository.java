@@ -64,12 +64,15 @@ public abstract class PipelineRepository {
 
     /**
      * Runs the statements as one native query of JPA. Only a statement that returns rows needs a query of its own. No rows are read, and JPA
-     * tells only the count of the first statement. Instants are sent as texts, so the statements must cast them. A pipeline must have run
-     * before, with no SQL of an application since.
+     * tells only the count of the first statement. Instants are sent as texts, so the statements must cast them. If no pipeline has run
+     * before, what a transaction sends first takes a round trip. In a shared one, a pipeline must have run since the last SQL of the application.
      *
      * @throws DatabaseException if a statement fails; the transaction must then roll back
      */
     public void runAsUpdate(Pipeline writes) {
+        if (!writes.isEmpty() && lacksStart()) {
+            select("select from lockstep.system_switch where false", row -> true);
+        }
         try {
             writes.asQueries(planner).forEach(query -> NativeQueryRepository.update(unguarded, query));
         } catch (DatabaseException e) {
@@ -127,6 +130,11 @@ public abstract class PipelineRepository {
     /** The driver's connection of the current transaction. This sends no statement. */
     protected BaseConnection driverConnection() {
         return unguarded.unwrap(Session.class).doReturningWork(DriverConnection::of);
+    }
+
+    private boolean lacksStart() {
+        return transaction.getResource(Pipeline.class) != null || lacksLockTimeout() || lacksIsolationLevel()
+            || guard.isMissing() && !planner.isShared();
     }
 
     private boolean lacksLockTimeout() {

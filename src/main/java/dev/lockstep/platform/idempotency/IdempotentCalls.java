@@ -6,6 +6,7 @@ import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.database.DatabaseException;
 import dev.lockstep.platform.database.NewTransactionService;
+import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.security.CurrentCaller;
@@ -17,12 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
  * Commits calls, and those with an {@code Idempotency-Key} once: their response is kept in the same transaction, and a repetition gets it
- * again. Keeping it takes one more round trip to the database.
+ * again. Keeping it takes one more round trip to the database, unless the service sends it with its own writes.
  */
 @ApplicationScoped
 public class IdempotentCalls {
@@ -58,19 +60,19 @@ public class IdempotentCalls {
      * @throws RepeatedCallException if a call with this key was committed before
      */
     public <R> R commit(IdempotencyKey key, Supplier<R> service) {
-        return commit(key, service, body -> body);
+        return commit(key, service, (pipeline, body) -> keep(pipeline, Map.of(key, json(body))));
     }
 
     /** The same, for a call that did not fit into a batch. */
     public <R> R commit(KeyedCall<R> call, Supplier<R> service) {
-        return commit(call.key(), service, call::response);
+        return commit(call.key(), service, (pipeline, result) -> keepUnlessKept(pipeline, List.of(call), List.of(Optional.of(result))));
     }
 
-    private <R> R commit(IdempotencyKey key, Supplier<R> service, Function<R, Object> response) {
+    private <R> R commit(IdempotencyKey key, Supplier<R> service, BiConsumer<Pipeline, R> keep) {
         return key == null ? transactions.retry(service) : once(key, () -> {
             responses.claim(List.of(key), true);
             R result = service.get();
-            keep(Map.of(key, json(response.apply(result))));
+            responses.run(pipeline -> keep.accept(pipeline, result));
             return result;
         });
     }
@@ -101,21 +103,32 @@ public class IdempotentCalls {
         return keys.isEmpty() ? service.apply(calls) : newTransaction.call(() -> {
             responses.claim(keys, false);
             List<Optional<R>> results = service.apply(calls);
-            Map<IdempotencyKey, String> kept = new HashMap<>();
-            for (int i = 0; i < calls.size(); i++) {
-                C call = calls.get(i);
-                Optional<Object> response = call.key() == null ? Optional.empty() : results.get(i).map(call::response);
-                response.ifPresent(body -> kept.put(call.key(), json(body)));
-            }
-            if (!kept.isEmpty()) {
-                keep(kept);
-            }
+            responses.run(pipeline -> keepUnlessKept(pipeline, calls, results));
             return results;
         });
     }
 
-    private void keep(Map<IdempotencyKey, String> kept) {
-        responses.keep(kept, settings.number(Setting.IDEMPOTENCY_RETENTION_S));
+    private <R> void keepUnlessKept(Pipeline pipeline, List<? extends KeyedCall<R>> calls, List<Optional<R>> results) {
+        if (!calls.get(0).isKeptByService()) {
+            keep(pipeline, calls, results);
+        }
+    }
+
+    /** Adds the statement that keeps the responses to those of the calls that have a key and a result. */
+    public <R> void keep(Pipeline pipeline, List<? extends KeyedCall<R>> calls, List<Optional<R>> results) {
+        Map<IdempotencyKey, String> kept = new HashMap<>();
+        for (int i = 0; i < calls.size(); i++) {
+            KeyedCall<R> call = calls.get(i);
+            Optional<Object> response = call.key() == null ? Optional.empty() : results.get(i).map(call::response);
+            response.ifPresent(body -> kept.put(call.key(), json(body)));
+        }
+        if (!kept.isEmpty()) {
+            keep(pipeline, kept);
+        }
+    }
+
+    private void keep(Pipeline pipeline, Map<IdempotencyKey, String> kept) {
+        responses.keep(pipeline, kept, settings.number(Setting.IDEMPOTENCY_RETENTION_S));
     }
 
     /**

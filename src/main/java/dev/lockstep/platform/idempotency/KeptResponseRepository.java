@@ -78,10 +78,10 @@ public class KeptResponseRepository extends PipelineRepository {
             .filter(Objects::nonNull).max(Comparator.comparing(KeptResponse::expiresAt));
     }
 
-    /** Keeps responses, as JSON texts, to calls of one tenant. */
-    void keep(Map<IdempotencyKey, String> responses, long seconds) {
+    /** Adds the statement that keeps responses, as JSON texts, to calls of one tenant. */
+    void keep(Pipeline pipeline, Map<IdempotencyKey, String> responses, long seconds) {
         List<Row> rows = rows(responses.keySet());
-        change(KEEP, rows.get(0).key().tenant(), seconds, SqlArray.texts(rows, Row::spelling),
+        pipeline.update(KEEP, rows.get(0).key().tenant(), seconds, SqlArray.texts(rows, Row::spelling),
             SqlArray.uuids(rows, row -> row.key().fingerprint()), SqlArray.texts(rows, row -> responses.get(row.key())));
     }
 

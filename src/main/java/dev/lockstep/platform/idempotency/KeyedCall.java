@@ -9,4 +9,9 @@ public interface KeyedCall<R> extends BatchedCall {
 
     /** The body of the response to keep; null if the call is refused and has written nothing. */
     Object response(R result);
+
+    /** Whether its service keeps the response, by {@link IdempotentCalls#keep}. */
+    default boolean isKeptByService() {
+        return false;
+    }
 }

@@ -67,7 +67,7 @@ class QueryCountsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"popped, 5, 6, 9", "popped-work, 7, 5, 8"})
+    @CsvSource({"popped, 5, 5, 8", "popped-work, 7, 4, 7"})
     void aPopAnAckAndAStepThatAcksAndPushes(String queue, int ofPop, int ofAck, int ofStep) {
         List<Integer> pops = new ArrayList<>();
         int ack = usual(() -> settle(queue, pops, message -> broker.ack(message, "completed")));

@@ -188,10 +188,10 @@ class RoundTripsIT {
         atMost(5, "configure", i -> broker.http().post("/api/v1/configure", Map.of("queue", "push", "options", Map.of("leaseTime", i))));
     }
 
-    /** An Idempotency-Key needs one, to keep the response. */
+    /** An Idempotency-Key needs one, to keep the response. A step keeps it with its writes. */
     private void keyed() {
         atMost(4, "push with a key", i -> keyed("push", "/api/v1/push", i, Map.of("items", List.of(Broker.item("push", "p", null, i)))));
-        atMost(4, "step with a key", i -> keyed("step", "/api/v1/transaction", i, new StepRequest().push("out", "p", null, i).increment("steps", "n")));
+        atMost(3, "step with a key", i -> keyed("step", "/api/v1/transaction", i, new StepRequest().push("out", "p", null, i).increment("steps", "n")));
         atMost(4, "KV incr with a key", i -> keyed("kv", "/api/v1/kv", i,
             List.of(Map.of("op", "incr", "ns", "keys", "key", "counter", "delta", 1, "forever", true))));
         atMost(6, "repetition of a push", i -> keyed("push", "/api/v1/push", i, Map.of("items", List.of(Broker.item("push", "p", null, i)))));
