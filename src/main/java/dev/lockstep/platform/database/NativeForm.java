@@ -2,10 +2,9 @@ package dev.lockstep.platform.database;
 
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -18,7 +17,8 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record NativeForm<T>(String query, Function<String, T> reader, boolean isWrite) {
-    /** There are as many as there are kinds of pipelines. */
+    private static final int MAX_UNIONS = 1000;
+
     private static final Map<List<String>, String> UNIONS = new ConcurrentHashMap<>();
     private static final Map<String, NativeForm<String>> EFFECTS = new ConcurrentHashMap<>();
 
@@ -29,10 +29,24 @@ record NativeForm<T>(String query, Function<String, T> reader, boolean isWrite) 
 
     /** Returns a query that runs these in their order. Each row has the index of its query, and that query's column. */
     static String union(List<String> queries) {
-        return UNIONS.computeIfAbsent(queries, any ->
-            IntStream.range(0, queries.size()).mapToObj(i -> "part" + i + " (value) as (" + queries.get(i) + ")")
-                .collect(Collectors.joining(",\n", "with ", "\n"))
-            + IntStream.range(0, queries.size()).mapToObj(i -> "select " + i + " as part, value::text from part" + i)
-                .collect(Collectors.joining(" union all ")));
+        if (UNIONS.size() >= MAX_UNIONS) {
+            UNIONS.clear();
+        }
+        return UNIONS.computeIfAbsent(queries, NativeForm::join);
+    }
+
+    /** Only an insert needs a common table expression, which costs more than a subquery. */
+    private static String join(List<String> queries) {
+        StringJoiner inserts = new StringJoiner(",\n", "with ", "\n").setEmptyValue("");
+        StringJoiner parts = new StringJoiner("\nunion all ");
+        for (int i = 0; i < queries.size(); i++) {
+            String source = "(" + queries.get(i) + ")";
+            if (queries.get(i).startsWith("insert ")) {
+                inserts.add("inserted" + i + " as " + source);
+                source = "inserted" + i;
+            }
+            parts.add("select " + i + " as part, p.value::text from " + source + " p (value)");
+        }
+        return inserts.toString() + parts;
     }
 }

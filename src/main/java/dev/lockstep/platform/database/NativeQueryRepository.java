@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.UUID;
 import org.hibernate.jpa.HibernateHints;
 import org.hibernate.query.CommonQueryContract;
+import org.hibernate.query.NativeQuery;
+import org.hibernate.type.StandardBasicTypes;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +39,10 @@ final class NativeQueryRepository {
     /** Runs one of {@link Pipeline#asRoundTrips} that has a write. */
     static void select(EntityManager entities, Pipeline statements) {
         try {
-            List<?> rows = query(entities, statements.union(), statements.parameters()).getResultList();
+            NativeQuery<?> query = query(entities, statements.union(), statements.parameters()).unwrap(NativeQuery.class);
+            // otherwise Hibernate works the types out for each execution
+            List<?> rows = query.addScalar("part", StandardBasicTypes.INTEGER).addScalar("value", StandardBasicTypes.STRING)
+                .getResultList();
             statements.takeUnion(rows.stream().map(Object[].class::cast).toList());
         } catch (PersistenceException e) {
             throw translated(e);
