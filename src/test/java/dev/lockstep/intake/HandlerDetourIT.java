@@ -11,6 +11,7 @@ import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestQueue;
 import dev.lockstep.worker.spi.HandlerRegistration;
 import dev.lockstep.worker.spi.HandlerResult;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -44,6 +45,29 @@ class HandlerDetourIT extends AbstractDetourIT {
 
         assertEquals(4, detours() - before);
         assertEquals(List.of("a", "b", "c"), waiting(queue));
+    }
+
+    /** The ack, the archive's copy and the detours are one query, unless a queue's options have to be read between them. */
+    @Test
+    void jobsOfAWorkQueueSendToSeveralQueuesInTheirFirstAttempt() throws Exception {
+        List<TestQueue> queues = List.of(crowded("ordered", false), crowded("ordered", false));
+        TestQueue source = new TestQueue("ordered", false);
+        source.pushAll(List.of(1, 1, 1, 2, 3));
+        long before = detours();
+
+        HandlerRegistration handler = HandlerRegistration.start(getClass(), Map.of("queue", source.name()), (message, context) -> {
+            for (int i = 0; i < message.as(Integer.class); i++) {
+                queues.forEach(queue -> context.push(Push.to(queue.name(), context.attempt()).header("from", "job")));
+            }
+            return message.offset() % 2 == 0 ? HandlerResult.archived() : HandlerResult.completed();
+        });
+        try (handler) {
+            await().until(() -> source.depth("__QUEUE_MODE__") == 0 && queues.stream().allMatch(queue -> inIntake(queue) == 0));
+        }
+
+        queues.forEach(queue -> assertEquals(Collections.nCopies(8, "1"), waiting(queue)));
+        assertEquals(16, detours() - before);
+        assertEquals(3, database.number("select count(*) from lockstep.message_archive where queue_name = ?", source.name()));
     }
 
     @Test

@@ -182,7 +182,7 @@ class WrittenByJpaIT extends AbstractDetourIT {
         source.push(1);
         HandlerRegistration handler = HandlerRegistration.start(getClass(), Map.of("queue", source.name()), (message, context) -> {
             context.add(step);
-            return result;
+            return context.attempt() == 1 ? result : HandlerResult.deadLetter("the step has failed before");
         });
         try (handler) {
             await().until(() -> source.depth(Ack.QUEUE_MODE) == 0);

@@ -35,18 +35,19 @@ record NativeForm<T>(String query, Function<String, T> reader, boolean isWrite) 
         return UNIONS.computeIfAbsent(queries, NativeForm::join);
     }
 
-    /** Only an insert needs a common table expression, which costs more than a subquery. */
+    /** Subqueries are cheaper, but an insert needs a common table expression. Then all get one, so that the parameters keep their order. */
     private static String join(List<String> queries) {
-        StringJoiner inserts = new StringJoiner(",\n", "with ", "\n").setEmptyValue("");
+        boolean hasInsert = queries.stream().anyMatch(query -> query.startsWith("insert "));
+        StringJoiner named = new StringJoiner(",\n", "with ", "\n").setEmptyValue("");
         StringJoiner parts = new StringJoiner("\nunion all ");
         for (int i = 0; i < queries.size(); i++) {
             String source = "(" + queries.get(i) + ")";
-            if (queries.get(i).startsWith("insert ")) {
-                inserts.add("inserted" + i + " as " + source);
-                source = "inserted" + i;
+            if (hasInsert) {
+                named.add("part" + i + " as " + source);
+                source = "part" + i;
             }
             parts.add("select " + i + " as part, p.value::text from " + source + " p (value)");
         }
-        return inserts.toString() + parts;
+        return named.toString() + parts;
     }
 }
