@@ -34,7 +34,7 @@ public final class ServerLog {
         return lines().filter(line -> line.contains(FAILED_START)).map(line -> line.substring(line.indexOf(FAILED_START))).findFirst()
                 .or(() -> lines().filter(line -> line.contains(" ERROR ")).findFirst())
                 .or(() -> lines().reduce((line, next) -> next))
-                .orElse("The server has logged nothing. See the lines above, and check JAVA_OPTS and JAVA_TOOL_OPTIONS");
+                .orElse("The server has written nothing to its log file. See the lines above, and check JAVA_OPTS and JAVA_TOOL_OPTIONS");
     }
 
     private Stream<String> lines() {
