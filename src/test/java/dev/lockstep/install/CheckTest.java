@@ -30,6 +30,7 @@ class CheckTest {
     private static final String SHOP = "java:/jdbc/shop";
     private static final String PLAIN = "subsystem/datasources/data-source/shop";
     private static final String XA = "subsystem/datasources/xa-data-source/shop";
+    private static final String WORKER = "subsystem/io/worker/default";
     private static final String BRIDGE = "subsystem/messaging-activemq/jms-bridge/orders";
 
     private final RecordedServer server = new RecordedServer();
@@ -100,7 +101,8 @@ class CheckTest {
     @Test
     void passesDataSourcesThatAreApart() {
         server.with(PLAIN, "{'jndi-name': 'java:/jdbc/shop', 'jta': false}").withContent(using(Set.of(SHOP, "java:app/own"), Set.of()))
-            .withContent(new Content(false, false, Set.of(Jndi.DEFAULT_DATA_SOURCE), Set.of(), Map.of(), List.of(), Set.of(), Set.of()));
+            .withContent(new Content(false, false, false, Set.of(Jndi.DEFAULT_DATA_SOURCE), Set.of(), Map.of(), List.of(),
+                Set.of(), Set.of()));
         assertSays(check(), STOP, "java:app/own, which is not in the server's configuration");
 
         server.accepted = Set.of("java:app/own");
@@ -118,6 +120,51 @@ class CheckTest {
         assertSays(check(), STOP, "LOCKSTEP_POOL_MAX=33");
 
         server.with("subsystem/resource-adapters/resource-adapter/lockstep-jms/config-properties/maxSession", "{'value': '3'}");
+        assertGoesOn(check());
+    }
+
+    @Test
+    void warnsOfAPoolThatRequestsCanExhaust() {
+        server.with(WORKER, "{'task-max-threads': 128}").with("subsystem/io/worker/lockstep", "{'task-max-threads': 64}")
+            .withBeans(bean("", Map.of()));
+        assertFalse(check().toString().contains("second connection"), "no application holds a connection of the pool");
+
+        server.withContent(using(Set.of(Jndi.DATA_SOURCE), Set.of())).poolMax = 134;
+        assertSays(check(), WARNING, "128 requests at once. A send in REQUIRES_NEW, or outside a transaction, takes a second connection");
+        assertSays(check("--jms=default"), WARNING, "LOCKSTEP_POOL_MAX=135 ");
+        assertGoesOn(check());
+
+        server.poolMax = 135;
+        assertFalse(check().toString().contains("second connection"));
+
+        server.with(WORKER, "{'task-max-threads': 1024}");
+        assertSays(check(), WARNING, "7 below LOCKSTEP_POOL_MAX, which is at most 1000");
+
+        server.with(WORKER, "{'task-max-threads': null}").poolMax = 16;
+        assertSays(check(), WARNING, "up to " + 16 * Runtime.getRuntime().availableProcessors() + " requests");
+    }
+
+    @Test
+    void warnsOfAPoolThatIsSmallerThanTheOneItReplaces() {
+        server.with(WORKER, "{'task-max-threads': 8}")
+            .with(PLAIN, "{'jndi-name': 'java:/jdbc/shop', 'connection-url': 'jdbc:postgresql://localhost/shop', 'max-pool-size': 50}");
+        List<Finding> findings = check("--data-source=" + SHOP);
+        assertSays(findings, WARNING, "has 32 connections in the place of 50");
+        assertSays(findings, WARNING, "LOCKSTEP_POOL_MAX=50 ");
+        assertGoesOn(findings);
+
+        server.poolMax = 50;
+        assertFalse(check("--data-source=" + SHOP).toString().contains("second connection"));
+    }
+
+    @Test
+    void warnsOnlyThoseWhoReadTheRedeliveredFlag() {
+        server.withContent(using(Set.of(), Set.of()));
+        assertFalse(check().toString().contains("JMSRedelivered"));
+
+        server.withContent(new Content(true, false, true, Set.of(), Set.of(), Map.of(), List.of(), Set.of(), Set.of()));
+
+        assertSays(check(), WARNING, "shop.war reads JMSRedelivered");
         assertGoesOn(check());
     }
 
@@ -251,14 +298,14 @@ class CheckTest {
     }
 
     private static Content using(Set<String> dataSources, Set<String> names) {
-        return new Content(true, false, dataSources, names, Map.of(), List.of(), Set.of(), Set.of());
+        return new Content(true, false, false, dataSources, names, Map.of(), List.of(), Set.of(), Set.of());
     }
 
     private static Content defining(Definition... definitions) {
-        return new Content(true, false, Set.of(), Set.of(), Map.of(), List.of(definitions), Set.of(), Set.of());
+        return new Content(true, false, false, Set.of(), Set.of(), Map.of(), List.of(definitions), Set.of(), Set.of());
     }
 
     private static Content serializing(Set<String> packages, Set<String> own) {
-        return new Content(true, true, Set.of(), Set.of(), Map.of(), List.of(), packages, own);
+        return new Content(true, true, false, Set.of(), Set.of(), Map.of(), List.of(), packages, own);
     }
 }

@@ -11,7 +11,9 @@ import dev.lockstep.install.Application.Definition;
 import dev.lockstep.jms.team.TeamBean;
 import jakarta.annotation.Resource;
 import jakarta.jms.JMSConnectionFactoryDefinition;
+import jakarta.jms.JMSException;
 import jakarta.jms.JMSProducer;
+import jakarta.jms.Message;
 import java.io.IOException;
 import java.io.Serializable;
 import java.math.BigDecimal;
@@ -55,6 +57,10 @@ class ContentReaderTest {
         void send(JMSProducer producer) {
             producer.send(null, BigDecimal.ONE);
         }
+
+        boolean drops(Message message) throws JMSException {
+            return message.getJMSRedelivered();
+        }
     }
 
     @Test
@@ -67,6 +73,7 @@ class ContentReaderTest {
 
         assertTrue(content.usesJms());
         assertFalse(content.usesObjectMessages());
+        assertFalse(content.readsRedelivered());
         assertEquals(Set.of("java:/jdbc/team"), content.dataSources());
         assertEquals(Set.of("java:/jdbc/team", "java:/jms/queue/orders"), content.names());
     }
@@ -83,6 +90,7 @@ class ContentReaderTest {
         assertEquals(List.of(new Definition("java:app/one", true, "", Set.of("ha", "password")),
             new Definition("java:app/two", true, "activemq-ra", Set.of())), content.definitions());
         assertTrue(content.usesObjectMessages());
+        assertTrue(content.readsRedelivered());
         war.add(new ClassAsset(Parcel.class), "WEB-INF/classes/shop/Parcel.class");
         assertEquals(Set.of(Parcel.class.getPackageName()), read(Map.of()).packages());
     }
@@ -100,8 +108,8 @@ class ContentReaderTest {
             </r:resource-adapter-binding></a>""");
         add("WEB-INF/beans.xml", "");
 
-        assertEquals(new Content(false, false, Set.of("java:/jdbc/shop"), Set.of("java:/jdbc/shop", "java:app/q"), Map.of("*", "mq"),
-            List.of(new Definition("java:app/q", false, "", Set.of("selector"))), Set.of(), Set.of()), read(Map.of()));
+        assertEquals(new Content(false, false, false, Set.of("java:/jdbc/shop"), Set.of("java:/jdbc/shop", "java:app/q"),
+            Map.of("*", "mq"), List.of(new Definition("java:app/q", false, "", Set.of("selector"))), Set.of(), Set.of()), read(Map.of()));
     }
 
     @Test

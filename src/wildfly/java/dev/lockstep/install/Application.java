@@ -33,9 +33,9 @@ record Application(String name, boolean runs, List<Bean> beans, Content content)
      * @param packages of its serializable classes
      * @param ownPackages the same without those of libraries
      */
-    record Content(boolean usesJms, boolean usesObjectMessages, Set<String> dataSources, Set<String> names, Map<String, String> adapters,
-            List<Definition> definitions, Set<String> packages, Set<String> ownPackages) {
-        static final Content NONE = new Content(false, false, Set.of(), Set.of(), Map.of(), List.of(), Set.of(), Set.of());
+    record Content(boolean usesJms, boolean usesObjectMessages, boolean readsRedelivered, Set<String> dataSources, Set<String> names,
+            Map<String, String> adapters, List<Definition> definitions, Set<String> packages, Set<String> ownPackages) {
+        static final Content NONE = new Content(false, false, false, Set.of(), Set.of(), Map.of(), List.of(), Set.of(), Set.of());
     }
 
     boolean usesJms() {

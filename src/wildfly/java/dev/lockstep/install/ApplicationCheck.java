@@ -26,7 +26,7 @@ final class ApplicationCheck {
         this.change = change;
     }
 
-    static List<Finding> beforeSwitch(Survey survey, Switch change, String allowedClasses) {
+    static List<Finding> beforeSwitch(Survey survey, Switch change, DataSourceCheck dataSources, String allowedClasses) {
         ApplicationCheck check = new ApplicationCheck(survey, change);
         for (Application application : survey.jmsApplications()) {
             if (!application.runs()) {
@@ -38,8 +38,12 @@ final class ApplicationCheck {
             if (application.content().usesObjectMessages()) {
                 check.classes(application, allowedClasses.isEmpty() ? check.adapterProperty("allowedClasses") : allowedClasses);
             }
+            if (application.content().readsRedelivered()) {
+                check.findings.add(Finding.warning(application.name() + " reads JMSRedelivered. Unlike Artemis, Lockstep also sets it on"
+                    + " the messages that were in progress at a crash.", "See that it does not drop them: their work may not be done."));
+            }
         }
-        check.pool();
+        check.pool(dataSources);
         return check.findings;
     }
 
@@ -126,15 +130,16 @@ final class ApplicationCheck {
             .anyMatch(start -> (javaPackage + ".").startsWith(start) || start.startsWith(javaPackage + "."));
     }
 
-    private void pool() {
+    private void pool(DataSourceCheck dataSources) {
         int usual = number(adapterProperty("maxSession"), USUAL_SESSIONS);
         List<Integer> sessions = survey.applications().stream().flatMap(application -> application.beans().stream())
             .filter(bean -> bean.isContainerManaged() && runsOnLockstep(bean.adapter()))
             .map(bean -> number(bean.properties().getOrDefault("maxSession", ""), usual)).toList();
+        int needed = sessions.stream().mapToInt(Integer::intValue).sum() + SPARE_CONNECTIONS + survey.settings().cells();
+        dataSources.ofSharedPool(needed).ifPresent(findings::add);
         if (sessions.isEmpty()) {
             return;
         }
-        int needed = sessions.stream().mapToInt(Integer::intValue).sum() + SPARE_CONNECTIONS + survey.settings().cells();
         String text = "The " + (sessions.size() == 1 ? "one message-driven bean needs " : sessions.size() + " message-driven beans need ")
             + needed + " database connections, and the pool has " + survey.settings().poolMax() + ".";
         findings.add(needed <= survey.settings().poolMax()

@@ -38,7 +38,7 @@ final class Check {
         if (arguments.goal() == Arguments.Goal.SWITCH) {
             findings.addAll(dataSources.beforeSwitch());
             Switch change = new Switch(survey, arguments.dataSources());
-            findings.addAll(ApplicationCheck.beforeSwitch(survey, change, arguments.allowedClasses()));
+            findings.addAll(ApplicationCheck.beforeSwitch(survey, change, dataSources, arguments.allowedClasses()));
             findings.addAll(BrokerCheck.beforeSwitch(survey, change));
         }
         return findings;

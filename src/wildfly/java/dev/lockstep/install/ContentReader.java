@@ -55,6 +55,7 @@ final class ContentReader {
     private final OwnCode ownCode = new OwnCode();
     private boolean usesJms;
     private boolean usesObjectMessages;
+    private boolean readsRedelivered;
 
     private ContentReader(Map<String, Path> overlays) {
         this.overlays = overlays;
@@ -77,7 +78,8 @@ final class ContentReader {
         Set<String> used = Stream.concat(dataSources.stream().map(name -> references.getOrDefault(local(name), name)),
             unmapped.stream().map(name -> references.getOrDefault(local(name), Jndi.DEFAULT_DATA_SOURCE)))
             .map(Jndi::full).collect(Collectors.toCollection(TreeSet::new));
-        return new Content(usesJms, usesObjectMessages, used, names, adapters, definitions, packages, ownCode.among(packages));
+        return new Content(usesJms, usesObjectMessages, readsRedelivered, used, names, adapters, definitions, packages,
+            ownCode.among(packages));
     }
 
     private static String local(String name) {
@@ -124,6 +126,7 @@ final class ContentReader {
         ownCode.add(path, mentionsJms);
         usesObjectMessages |= text.contains("jakarta/jms/ObjectMessage")
             || text.contains("Ljava/io/Serializable;)Ljakarta/jms/JMSProducer;");
+        readsRedelivered |= text.contains("getJMSRedelivered");
         mention(text);
         if (text.contains("java/io/Serializable")) {
             packages.add(Objects.toString(Index.singleClass(bytes).name().packagePrefix(), ""));

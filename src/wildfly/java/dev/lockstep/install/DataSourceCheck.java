@@ -16,6 +16,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class DataSourceCheck {
     private static final Pattern POSTGRESQL = Pattern.compile("jdbc:postgresql://([^/?]*)/([^?]*).*");
+    private static final int USUAL_POOL = 20;
+    private static final int LARGEST_POOL = 1000;
 
     private final Survey survey;
     private final List<String> joining;
@@ -33,6 +35,29 @@ final class DataSourceCheck {
             usedBy(application).forEach(name -> findings.add(ofUse(application, name)));
         }
         return findings;
+    }
+
+    /**
+     * Warns of a pool in which requests can hold all connections, while each waits for another.
+     *
+     * @param reserved the connections that Lockstep and the message-driven beans need
+     */
+    Optional<Finding> ofSharedPool(int reserved) {
+        int replaced = joining.stream().filter(name -> !isLocksteps(name)).flatMap(name -> survey.dataSource(name).stream())
+            .mapToInt(source -> source.number("max-pool-size", USUAL_POOL)).sum();
+        boolean isShared = !joining.isEmpty() || survey.jmsApplications().stream().anyMatch(one -> usedBy(one).contains(Jndi.DATA_SOURCE));
+        int safe = Math.max(replaced, survey.requestThreads() + reserved);
+        int pool = survey.settings().poolMax();
+        if (!isShared || pool >= safe) {
+            return Optional.empty();
+        }
+        return Optional.of(Finding.warning("Lockstep's pool has " + pool + " connections"
+            + (replaced > pool ? " in the place of " + replaced : "") + ", and the server runs up to " + survey.requestThreads()
+            + " requests at once. A send in REQUIRES_NEW, or outside a transaction, takes a second connection while your code holds one."
+            + " Under load, such sends can exhaust the pool and fail.", safe > LARGEST_POOL
+            ? "Keep task-max-threads of the subsystem io " + reserved + " below LOCKSTEP_POOL_MAX, which is at most " + LARGEST_POOL + "."
+            : "Start the server with LOCKSTEP_POOL_MAX=" + safe + " or more, and see that PostgreSQL's max_connections allows it."
+                + (safe > replaced ? " A lower task-max-threads in the subsystem io needs fewer." : "")));
     }
 
     /** @param restored the JNDI names that stop being second names of Lockstep's data source */

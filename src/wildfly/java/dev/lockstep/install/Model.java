@@ -55,6 +55,10 @@ record Model(List<String> address, ModelNode node) {
         return value(attribute).asString("");
     }
 
+    int number(String attribute, int otherwise) {
+        return text(attribute).matches("\\d{1,6}") ? Integer.parseInt(text(attribute)) : otherwise;
+    }
+
     List<String> texts(String attribute) {
         return value(attribute).asListOrEmpty().stream().map(ModelNode::asString).toList();
     }

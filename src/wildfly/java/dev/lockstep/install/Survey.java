@@ -18,6 +18,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record Survey(Model model, Model written, Settings settings, List<Application> applications, Map<String, Long> waiting) {
     static final String ADAPTER = "lockstep-jms";
+    private static final int THREADS_PER_PROCESSOR = 16;
 
     /** What Lockstep will find in the server's environment. */
     record Settings(String databaseUrl, int poolMax, int cells, Set<String> acceptedDataSources) {
@@ -58,6 +59,13 @@ record Survey(Model model, Model written, Settings settings, List<Application> a
 
     List<Application> jmsApplications() {
         return applications.stream().filter(Application::usesJms).toList();
+    }
+
+    /** How many requests the applications can get at once. The installer runs on the server's machine. */
+    int requestThreads() {
+        int usual = THREADS_PER_PROCESSOR * Runtime.getRuntime().availableProcessors();
+        return model.at("subsystem", "io").children("worker").stream().filter(worker -> !worker.name().equals("lockstep"))
+            .mapToInt(worker -> worker.number("task-max-threads", usual)).sum();
     }
 
     List<Model> dataSources() {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Surveyor {
     private static final Model ROOT = Model.root(new ModelNode());
-    private static final List<String> SUBSYSTEMS = List.of("datasources", "ee", "ejb3", "messaging-activemq", "naming",
+    private static final List<String> SUBSYSTEMS = List.of("datasources", "ee", "ejb3", "io", "messaging-activemq", "naming",
         "resource-adapters");
 
     private final Server server;
@@ -162,7 +162,7 @@ final class Surveyor {
         }
         try {
             Content content = ContentReader.read(file(Model.root(deployment.value("content").get(0))), overlays(deployment));
-            return new Content(content.usesJms(), content.usesObjectMessages(), content.dataSources().stream()
+            return new Content(content.usesJms(), content.usesObjectMessages(), content.readsRedelivered(), content.dataSources().stream()
                 .map(name -> name.contains("${") ? Jndi.full(resolve(name.substring(name.startsWith("java:/${") ? 6 : 0))) : name)
                 .collect(Collectors.toSet()), content.names(), content.adapters(), content.definitions(), content.packages(),
                 content.ownPackages());
