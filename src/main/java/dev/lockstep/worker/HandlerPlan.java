@@ -174,7 +174,8 @@ record HandlerPlan(String name, String queue, String group, Boolean fromStart, M
         if (concurrency > 0 && needed > poolMax) {
             throw new IllegalStateException("transactional handlers work on " + concurrency + " messages at once and need at least " + needed
                 + " database connections; the pool has " + poolMax + ". Set LOCKSTEP_POOL_MAX to " + needed
-                + " or more, because other calls need connections too, or lower the concurrency of the handlers");
+                + " or more (on Payara Server: asadmin create-system-properties lockstep.pool.max=" + needed + ", and restart the domain),"
+                + " because other calls need connections too, or lower the concurrency of the handlers");
         }
     }
 

@@ -60,6 +60,15 @@ class LockstepServiceTest {
     }
 
     @Test
+    void anEmptyPoolNamesTheRemedyInsideAndOutsideATransaction() {
+        RuntimeException thrown = new DatabaseException(new SQLException("IJ000655"));
+        String outside = StepFailures.failure(thrown).toString();
+        String inside = StepFailures.ofJoined(thrown).toString();
+        assertTrue(outside.contains("while a Connection is open: close that first"), outside);
+        assertTrue(inside.contains("In REQUIRES_NEW, a send or a step needs a second connection"), inside);
+    }
+
+    @Test
     void lostResponseToACommitIsAnUnknownOutcome() {
         RuntimeException thrown = new EJBException(new RollbackException("commit"));
         assertTrue(assertInstanceOf(StepFailedException.class, StepFailures.failure(thrown)).isOutcomeUnknown());

@@ -192,6 +192,7 @@ class HandlerPlanTest {
         assertDoesNotThrow(() -> HandlerPlan.requirePool(plans, 33));
         IllegalStateException refusal = assertThrows(IllegalStateException.class, () -> HandlerPlan.requirePool(plans, 32));
         assertTrue(refusal.getMessage().contains("Set LOCKSTEP_POOL_MAX to 33"), refusal.getMessage());
+        assertTrue(refusal.getMessage().contains("create-system-properties lockstep.pool.max=33"), refusal.getMessage());
     }
 
     @Test
