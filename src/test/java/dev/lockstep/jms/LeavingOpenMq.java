@@ -27,6 +27,7 @@ import org.jboss.shrinkwrap.api.exporter.ZipExporter;
 /** Takes the application of {@link BrokerComparison} from Payara's OpenMQ to Lockstep, as docs/jms.md says. */
 final class LeavingOpenMq {
     private static final String DEFINED = "java:app/jms/defined";
+    private static final String STOPPED = "get no messages until you restart the domain";
     /** Nothing connects to the other broker. */
     private static final String DEFINITIONS = """
         <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
@@ -90,7 +91,8 @@ final class LeavingOpenMq {
         assertContains(printed,
             "To undo: asadmin set 'resources.connector-resource.jms/habits/local.pool-name=jms/habits/local-Connection-Pool'",
             "jms/remote stays with its broker, because it has AddressList=" + otherBroker,
-            "WARNING: java:app/jms/packaged in the glassfish-resources.xml of habits sends to OpenMQ", "such as Kafka's");
+            "WARNING: java:app/jms/packaged in the glassfish-resources.xml of habits sends to OpenMQ", "such as Kafka's",
+            "4 messages at once", "pool-name=LockstepPool", "allowedClasses=");
         assertFalse(printed.contains("jms/remote:"), printed);
     }
 
@@ -101,6 +103,8 @@ final class LeavingOpenMq {
             assertEquals("Lockstep", comparison.provider(factory), factory);
         }
         assertContains(log(), "habits: the connection factory java:app/jms/remote stays with its broker");
+        assertContains(log(), "habits.SerialBean waits for Lockstep to start");
+        assertFalse(log().contains("cannot start: Lockstep has not started yet"));
         await().untilAsserted(() -> assertEquals(List.of(), faults()));
         assertEquals(List.of(1, 2), Stream.of("habits.SerialBean", "habits.InboxBean").map(this::concurrency).toList());
     }
@@ -133,9 +137,16 @@ final class LeavingOpenMq {
     void assertAnEarlySenderNamesTheRemedy() throws IOException {
         server.run("set applications.application.lockstep.deployment-order=100");
         server.restart();
+        assertFalse(log().contains(STOPPED), "neither a shutdown nor an update without beans warns");
         await().until(() -> lockstep.get("/health").status() == 200);
         assertContains(log(), "run asadmin set applications.application.lockstep.deployment-order=0");
         server.run("set applications.application.lockstep.deployment-order=0");
+    }
+
+    void assertAStoppedAdapterNamesItsBeans() throws IOException {
+        server.undeploy("habits");
+        server.run("deploy " + archive("") + "\ncreate-resource-adapter-config --property maxSession=4 lockstep-jms");
+        await().untilAsserted(() -> assertTrue(log().lines().anyMatch(line -> line.contains(STOPPED) && line.contains("SerialBean"))));
     }
 
     int concurrency(String bean) {

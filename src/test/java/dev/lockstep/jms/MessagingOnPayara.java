@@ -81,7 +81,8 @@ class MessagingOnPayara {
             runsMessageDrivenBeans();
         }
         try {
-            assertAll(habits::assertAnUpdateOnlyWarns, habits::assertTheOptionMovesFactories, habits::assertAnEarlySenderNamesTheRemedy);
+            assertAll(habits::assertAnUpdateOnlyWarns, habits::assertTheOptionMovesFactories, habits::assertAnEarlySenderNamesTheRemedy,
+                habits::assertAStoppedAdapterNamesItsBeans);
         } finally {
             server.undeploy("habits");
         }

@@ -2,6 +2,7 @@ package dev.lockstep.jms.adapter;
 
 import dev.lockstep.jms.broker.Provider;
 import dev.lockstep.jms.broker.Source;
+import dev.lockstep.jms.message.Failures;
 import dev.lockstep.jms.message.JmsDestination;
 import dev.lockstep.step.StepFailedException;
 import dev.lockstep.worker.spi.ApplicationFaults;
@@ -166,7 +167,12 @@ final class BeanActivation {
     private void report(System.Logger.Level level, Exception failure, @Nullable JmsDestination destination) {
         if (!logged.equals(why(failure))) {
             logged = why(failure);
-            Provider.LOG.log(level, logged);
+            Throwable cause = failure.getCause();
+            if (cause != null && Failures.isBeforeStart(cause)) {
+                Provider.LOG.log(System.Logger.Level.INFO, "The message-driven bean {0} waits for Lockstep to start", bean);
+            } else {
+                Provider.LOG.log(level, logged);
+            }
             ApplicationFaults.withdraw(this);
             ApplicationFaults.report(this, new Fault(Kind.CANNOT_START, bean, destination == null ? null : destination.queue(), logged));
         }

@@ -58,6 +58,9 @@ public class LockstepAdapter implements ResourceAdapter {
 
     @Override
     public void stop() {
+        if (PayaraServices.arePresent()) {
+            PayaraStop.warnOfBeans();
+        }
         definitions.stop();
         active.keySet().forEach(one -> endpointDeactivation(one.beans(), one.options()));
     }

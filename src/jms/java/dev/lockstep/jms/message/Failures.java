@@ -81,6 +81,11 @@ public final class Failures {
         });
     }
 
+    /** Whether a call has thrown this because Payara has loaded Lockstep, and is yet to start it. */
+    public static boolean isBeforeStart(Throwable thrown) {
+        return LOADED_BY_PAYARA.equals(thrown.getMessage());
+    }
+
     /** For what a call of Lockstep has thrown. The error code is Lockstep's. */
     public static JMSException of(Exception thrown) {
         if (thrown instanceof JMSException known) {
@@ -88,7 +93,7 @@ public final class Failures {
         }
         String code = code(thrown);
         String text = Objects.requireNonNullElse(thrown.getMessage(), thrown.toString());
-        if (text.equals(LOADED_BY_PAYARA)) {
+        if (isBeforeStart(thrown)) {
             return because(new JMSException("Lockstep has not started yet. An application that sends or receives while it starts must come"
                 + " after it: run asadmin set applications.application.lockstep.deployment-order=0, and restart the domain", code), thrown);
         }
