@@ -84,7 +84,8 @@ interface LeavingArtemis {
             "java:jboss/DefaultJMSConnectionFactory, java:/jms/team will stand for java:/jms/lockstep",
             "Remote clients that look up java:jboss/exported/jms/RemoteConnectionFactory",
             "max-delivery-attempts=3: set the queue's option retryLimit=2", "1 message waits in Artemis' queue orders");
-        server().installer("--jms=default", DATA_SOURCE).assertEnded(1, "STOP     The 10 message-driven", "Nothing was changed");
+        server().installer("--jms=default", DATA_SOURCE).assertEnded(1, "STOP     The 10 message-driven", "Nothing was changed",
+            "the server runs up to " + 16 * Runtime.getRuntime().availableProcessors() + " requests at once");
         assertEquals(before, server().configuration());
         assertFalse(Files.exists(server().home().resolve("modules/dev")));
     }
