@@ -34,6 +34,7 @@ final class PayaraApi {
     private final Object connectionManager;
     private final Method openConnections;
     private final Method isEnlisted;
+    private final Method supportsXa;
     private final Object ejbCalls;
     private final Class<?> listener;
     private final Class<?> registration;
@@ -74,7 +75,9 @@ final class PayaraApi {
         Class<?> ofConnections = Class.forName("com.sun.enterprise.transaction.api.JavaEETransactionManager");
         connectionManager = service.invoke(null, ofConnections);
         openConnections = ofConnections.getMethod("getExistingResourceList", Object.class, invocation);
-        isEnlisted = Class.forName("com.sun.enterprise.transaction.spi.TransactionalResource").getMethod("isEnlisted");
+        Class<?> connection = Class.forName("com.sun.enterprise.transaction.spi.TransactionalResource");
+        isEnlisted = connection.getMethod("isEnlisted");
+        supportsXa = connection.getMethod("supportsXA");
     }
 
     /** Empty on another server. */
@@ -93,9 +96,14 @@ final class PayaraApi {
         }
     }
 
-    boolean hasEnlistedConnection(Object invocation) {
+    List<?> openConnections(Object invocation) {
         return call(openConnections, connectionManager, call(instance.getter(), invocation), invocation) instanceof List<?> open
-            && open.stream().anyMatch(connection -> Boolean.TRUE.equals(call(isEnlisted, connection)));
+            ? open : List.of();
+    }
+
+    /** Whether it is in a transaction, without XA. */
+    boolean isInLocalTransaction(Object connection) {
+        return Boolean.TRUE.equals(call(isEnlisted, connection)) && Boolean.FALSE.equals(call(supportsXa, connection));
     }
 
     void beforeEachEjbCall(Consumer<Object> action) {

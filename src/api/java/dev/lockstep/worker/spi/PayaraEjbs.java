@@ -9,6 +9,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Has the connections of entity listeners and synchronizations join the transaction of an EJB on Payara. Payara commits after it has
  * returned to the invocation of the caller, so their rows would commit at once, or with the caller's suspended transaction.
+ * The caller's open connections stay in the caller's transaction.
  */
 @NullMarked
 final class PayaraEjbs {
@@ -17,7 +18,7 @@ final class PayaraEjbs {
     static {
         PayaraInvocation.beforeEachEjbCall(call -> {
             if (call.loaderOfComponent().filter(APPLICATIONS::contains).isPresent()) {
-                PayaraInvocation.current().ifPresent(PayaraInvocation::forgetEndedTransaction);
+                PayaraInvocation.current().ifPresent(PayaraInvocation::keepConnectionsDuringCall);
                 call.followContainersTransaction();
             }
         });

@@ -74,7 +74,7 @@ final class PayaraInvocation {
         copy.set(api.instance, copy);
         copy.set(api.connections, noConnections());
         copy.set(api.transaction, ofThread().orElse(null));
-        forgetEndedTransaction();
+        keepConnectionsDuringCall();
         call(api.push, api.manager, copy.invocation);
         return () -> {
             copy.forgetEndedTransaction();
@@ -83,8 +83,34 @@ final class PayaraInvocation {
         };
     }
 
+    /**
+     * Hides the connections of this invocation's transaction from Payara until the invocation is current again. If a transaction has two,
+     * Payara would let the second autocommit during a call, and also after one that has another transaction.
+     */
+    void keepConnectionsDuringCall() {
+        forgetEndedTransaction();
+        List<?> open = get(api.transaction) == null ? List.of() : api.openConnections(invocation);
+        if (open.stream().noneMatch(api::isInLocalTransaction)) {
+            return;
+        }
+        List<Object> others = new ArrayList<>(open);
+        others.removeIf(api::isInLocalTransaction);
+        Object own = get(api.connections);
+        set(api.connections, implement(api.connectionList, (proxy, method, arguments) -> {
+            if (!isCurrent()) {
+                return others;
+            }
+            set(api.connections, own);
+            return open;
+        }));
+    }
+
+    private boolean isCurrent() {
+        return call(api.current, api.manager) == invocation;
+    }
+
     /** When another invocation returns to this one, Payara enlists the open connections in its transaction, even if that has ended. */
-    void forgetEndedTransaction() {
+    private void forgetEndedTransaction() {
         if (get(api.transaction) instanceof Transaction own && !isOpen(own)) {
             set(api.transaction, null);
         }
@@ -114,7 +140,8 @@ final class PayaraInvocation {
 
     /** Whether it or one of its connections is in a transaction although the thread has none, as in a callback after a commit. */
     boolean isStale() {
-        return !threadHasTransaction() && (get(api.transaction) != null || api.hasEnlistedConnection(invocation));
+        return !threadHasTransaction()
+            && (get(api.transaction) != null || api.openConnections(invocation).stream().anyMatch(api::isInLocalTransaction));
     }
 
     Optional<ClassLoader> loaderOfComponent() {
@@ -157,7 +184,7 @@ final class PayaraInvocation {
     private void enterNewAtCommit(Transaction transaction) {
         List<Runnable> entered = new ArrayList<>();
         aroundCommit(transaction, () -> {
-            if (current().filter(caller -> caller.invocation != invocation).isPresent()) {
+            if (!isCurrent()) {
                 entered.add(enterNew());
             }
         }, () -> entered.forEach(Runnable::run));

@@ -69,6 +69,15 @@ interface ProgramCases {
             .flatMap(ProgramCases::inEachTransaction).toList());
     }
 
+    @Test
+    default void aSecondConnectionStaysInItsTransactionThroughACall() {
+        application().assertObey(Stream.of("ejb_required { twins { held apply } }", "ejb_requires_new { twins { jdbc apply } }",
+                "ejb_not_supported", "requires_new { twins { jdbc apply } }")
+            .map("connection { %s twins { held apply } } rollback_only"::formatted)
+            .flatMap(second -> Stream.of("connection { " + second + " }", "twins { eclipselink flush apply_at_commit } " + second))
+            .flatMap(ProgramCases::inEachTransaction).toList());
+    }
+
     private static Stream<Program> inEachTransaction(String text) {
         return Stream.concat(Stream.of(Program.of(Entry.MESSAGE_DRIVEN_BEAN, text), Program.of(Entry.HANDLER, text)),
             Stream.of("user_transaction { %s }", "required { %s }", "ejb_required { %s }", "required { ejb_requires_new { %s } }",
