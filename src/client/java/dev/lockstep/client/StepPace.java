@@ -23,7 +23,7 @@ final class StepPace implements SharedCalls.Pace {
     private static final long MAX_GAP = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long MAX_JOINING = TimeUnit.MILLISECONDS.toNanos(4);
     private static final long MAX_CONGESTION = TimeUnit.MILLISECONDS.toNanos(100);
-    /** A server that never answers sooner is far away. */
+    /** A server that never answers sooner is far away, or slow. */
     private static final long NEAR = TimeUnit.MILLISECONDS.toNanos(8);
 
     /**
@@ -42,6 +42,8 @@ final class StepPace implements SharedCalls.Pace {
     private long fastest;
     /** The moving average of the time by which steps exceeded {@link #fastest}. */
     private long congestion;
+    /** The same for steps that ran beside another. It tells a slow server from a distant one, and fades while steps run alone. */
+    private long delayBesideAnother;
     /** The moving average of the jobs' durations. None counts for more than {@link #fastest}, so a rare long job changes little. */
     private long usualJob;
     /** The slots of the last step that have not finished another job yet. */
@@ -64,7 +66,8 @@ final class StepPace implements SharedCalls.Pace {
     }
 
     boolean prefersWholeSteps() {
-        return concurrency <= MAX_ACKS && fastest < NEAR && usualJob < fastest / 3;
+        boolean stepsQueueUp = fastest < NEAR || delayBesideAnother > fastest / 2;
+        return concurrency <= MAX_ACKS && stepsQueueUp && usualJob < Math.min(fastest, NEAR) / 3;
     }
 
     /** Half of the slots fill a step, so that the other half work while it is under way. */
@@ -74,8 +77,9 @@ final class StepPace implements SharedCalls.Pace {
 
     @Override
     public void noteEnd(SharedCalls.Call call, long took) {
-        noteCall(took);
-        lastEndAt = System.nanoTime();
+        long now = System.nanoTime();
+        noteCall(took, now - lastEndAt < took);
+        lastEndAt = now;
         returning.clear();
         for (Completion member : call.members) {
             noteJob(member.finishedAt - member.begunAt);
@@ -87,11 +91,14 @@ final class StepPace implements SharedCalls.Pace {
         usualJob = (15 * usualJob + Math.min(took, fastest)) / 16;
     }
 
-    void noteCall(long took) {
+    /** @param wasBesideAnother whether another step has ended while this one was under way */
+    void noteCall(long took, boolean wasBesideAnother) {
         long beyond = Math.min(took - fastest, MAX_CONGESTION);
         // the minimum rises slowly, in case the network's latency has grown
         fastest = fastest == 0 || beyond < 0 ? took : fastest + beyond / 1024;
         congestion = (7 * congestion + Math.min(took - fastest, MAX_CONGESTION)) / 8;
+        delayBesideAnother = wasBesideAnother ? (3 * delayBesideAnother + Math.min(took - fastest, 2 * fastest)) / 4
+            : delayBesideAnother - delayBesideAnother / 256;
     }
 
     @Override

@@ -16,7 +16,7 @@ class StepPaceTest {
     private final StepPace pace = new StepPace(32, () -> 0);
 
     private void note(int steps, long millis) {
-        IntStream.range(0, steps).forEach(step -> pace.noteCall(millis * MILLI));
+        IntStream.range(0, steps).forEach(step -> pace.noteCall(millis * MILLI, false));
     }
 
     @ParameterizedTest
@@ -63,11 +63,32 @@ class StepPaceTest {
     @CsvSource({"16, 3, 0, true", "40, 3, 0, true", "41, 3, 0, false", "16, 3, 2, false", "16, 25, 0, false"})
     void allSlotsShareAStepIfJobsAreShortAndTheServerIsNear(int slots, long stepMillis, long jobMillis, boolean isWhole) {
         StepPace own = new StepPace(slots, () -> 0);
-        own.noteCall(stepMillis * MILLI);
+        own.noteCall(stepMillis * MILLI, false);
         IntStream.range(0, 199).forEach(job -> own.noteJob(jobMillis * MILLI));
         own.noteJob(200 * MILLI);
 
         assertEquals(isWhole, own.prefersWholeSteps());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"24, 0, true", "14, 0, false", "24, 3, false"})
+    void theyAlsoShareItOnASlowServerWhereOneStepWaitsForAnother(long millisBesideAnother, long jobMillis, boolean isWhole) {
+        note(1, 12);
+        IntStream.range(0, 100).forEach(job -> pace.noteJob(jobMillis * MILLI));
+        IntStream.range(0, 5).forEach(step -> pace.noteCall(millisBesideAnother * MILLI, true));
+
+        assertEquals(isWhole, pace.prefersWholeSteps());
+    }
+
+    @Test
+    void halfStepsAreTriedAgainInCaseADistantServerWasOnlyBusy() {
+        note(1, 25);
+        IntStream.range(0, 50).forEach(step -> pace.noteCall(60_000 * MILLI, true));
+
+        note(100, 25);
+        assertTrue(pace.prefersWholeSteps());
+        note(300, 25);
+        assertFalse(pace.prefersWholeSteps());
     }
 
     @Test
