@@ -3,6 +3,7 @@ package dev.lockstep.worker;
 import dev.lockstep.claim.PoppedMessage;
 import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.internal.CallState;
+import dev.lockstep.internal.InterceptedHandlers;
 import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.error.CallLog;
@@ -141,15 +142,18 @@ final class HandlerCall {
         Signals own = new Signals(() -> state.isStopRequested() || signals.stopRequested().getAsBoolean(), signals.leaseLost(),
             signals.hasTransaction());
         CallContext context = new CallContext(messages.get(0), attempt(), own, output, caller(), services.steps(), services.sql());
+        Map<String, String> mdc = new HashMap<>();
+        Runnable keepMdc = () -> mdc.putAll(application.mdc().copy());
         try {
-            HandlerResult result = handler.handler() instanceof ListAdapter adapter ? adapter.lists().onMessages(messages, context)
-                : handler.handler().onMessage(messages.get(0), context);
+            HandlerResult result = InterceptedHandlers.call(() -> handler.handler() instanceof ListAdapter adapter
+                ? adapter.lists().onMessages(messages, context) : handler.handler().onMessage(messages.get(0), context), keepMdc);
             Disposition returned = Disposition.of(result, plan.retry(), countedAttempt());
             return returned.keepsWork() ? context.refusal().orElse(returned) : returned;
         } catch (Throwable thrown) {
             return context.refusal().orElseGet(() -> dispositionOf(thrown));
         } finally {
-            mdcOfHandler = application.mdc().copy();
+            application.mdc().copy().forEach(mdc::putIfAbsent);
+            mdcOfHandler = mdc;
             context.close();
             services.metrics().end(state);
         }

@@ -27,7 +27,7 @@ class LoggedFailuresIT {
     private final ServerProcess server = TokensAndCells.server();
 
     @ParameterizedTest
-    @ValueSource(strings = {"fails-transactional", "fails-regular"})
+    @ValueSource(strings = {"fails-transactional", "fails-regular", "fails-intercepted"})
     void theLineOfAFailureHasItsStackAndTheContextOfTheJobsOwnLines(String queue) throws IOException {
         String id = pushAndAwait(queue, 7);
 

@@ -9,8 +9,15 @@ import dev.lockstep.worker.spi.Mode;
 import dev.lockstep.worker.spi.QueueHandler;
 import dev.lockstep.worker.spi.Retry;
 import dev.lockstep.worker.spi.Subscribe;
+import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.interceptor.AroundInvoke;
+import jakarta.interceptor.Interceptor;
+import jakarta.interceptor.InterceptorBinding;
+import jakarta.interceptor.InvocationContext;
 import java.io.IOException;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
@@ -18,7 +25,7 @@ import org.slf4j.MDC;
 public abstract class FailsOnce implements MessageHandler<Message> {
     @Override
     public HandlerResult onMessage(Message message, HandlerContext context) {
-        MDC.put("order", message.transactionId());
+        noteOrder(message);
         LoggerFactory.getLogger(FailsOnce.class).info("charging, attempt " + context.attempt());
         if (context.attempt() > 1) {
             return HandlerResult.completed();
@@ -27,6 +34,37 @@ public abstract class FailsOnce implements MessageHandler<Message> {
             throw new IOException("the bank " + new ObjectMapper().readValue(message.payload(), Integer.class) + " is closed");
         } catch (IOException e) {
             throw new IllegalStateException("no payment", e);
+        }
+    }
+
+    void noteOrder(Message message) {
+        MDC.put("order", message.transactionId());
+    }
+
+    @InterceptorBinding
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface NamesOrder {
+    }
+
+    @NamesOrder
+    @Interceptor
+    @Priority(Interceptor.Priority.APPLICATION)
+    public static class OrderInMdc {
+        @AroundInvoke
+        Object around(InvocationContext call) throws Exception {
+            try (MDC.MDCCloseable entry = MDC.putCloseable("order", ((Message) call.getParameters()[0]).transactionId())) {
+                return call.proceed();
+            }
+        }
+    }
+
+    @NamesOrder
+    @ApplicationScoped
+    @QueueHandler(queue = "fails-intercepted", group = "g", subscription = Subscribe.ALL, concurrency = 1, retry = @Retry(delayMillis = 1))
+    public static class Intercepted extends FailsOnce {
+        @Override
+        void noteOrder(Message message) {
+            // its interceptor does
         }
     }
 

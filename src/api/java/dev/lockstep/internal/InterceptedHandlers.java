@@ -1,0 +1,180 @@
+package dev.lockstep.internal;
+
+import dev.lockstep.worker.spi.QueueHandler;
+import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.context.spi.CreationalContext;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
+import jakarta.enterprise.inject.spi.Annotated;
+import jakarta.enterprise.inject.spi.AnnotatedMethod;
+import jakarta.enterprise.inject.spi.AnnotatedType;
+import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.spi.Extension;
+import jakarta.enterprise.inject.spi.InjectionPoint;
+import jakarta.enterprise.inject.spi.InterceptionType;
+import jakarta.enterprise.inject.spi.Interceptor;
+import jakarta.enterprise.inject.spi.Prioritized;
+import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
+import jakarta.enterprise.inject.spi.WithAnnotations;
+import jakarta.enterprise.util.AnnotationLiteral;
+import jakarta.interceptor.InterceptorBinding;
+import jakarta.interceptor.Interceptors;
+import jakarta.interceptor.InvocationContext;
+import java.lang.annotation.Annotation;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets the server see the end of a handler's method before the handler's interceptors do, which may clear the logging context. A handler
+ * without interceptors gets none. Those that only {@code beans.xml} enables still come first, because no priority places one behind them.
+ */
+@NullMarked
+public class InterceptedHandlers implements Extension {
+    private static final ThreadLocal<@Nullable Runnable> AT_END = new ThreadLocal<>();
+    private static final Set<String> METHODS = Set.of("onMessage", "onMessages");
+
+    // the container may discover types in several threads
+    private volatile boolean isNeeded;
+
+    /** For the container only. */
+    public InterceptedHandlers() {
+    }
+
+    /** Calls a handler. If it has interceptors, {@code atEnd} runs inside them when its method has ended. */
+    public static <T> T call(Callable<T> handler, Runnable atEnd) throws Exception {
+        AT_END.set(atEnd);
+        try {
+            return handler.call();
+        } finally {
+            AT_END.remove();
+        }
+    }
+
+    <T> void bind(@Observes @WithAnnotations(QueueHandler.class) ProcessAnnotatedType<T> event, BeanManager beans) {
+        AnnotatedType<T> type = event.getAnnotatedType();
+        Stream<Annotated> places = Stream.concat(Stream.of(type), type.getMethods().stream().filter(InterceptedHandlers::isHandling));
+        if (canBeExtended(type.getJavaClass())
+            && places.flatMap(place -> place.getAnnotations().stream()).anyMatch(annotation -> intercepts(annotation, beans))) {
+            event.configureAnnotatedType().filterMethods(InterceptedHandlers::isHandling).forEach(method -> method.add(new Literal()));
+            isNeeded = true;
+        }
+    }
+
+    private static boolean isHandling(AnnotatedMethod<?> method) {
+        int modifiers = method.getJavaMember().getModifiers();
+        return METHODS.contains(method.getJavaMember().getName()) && Modifier.isPublic(modifiers) && !Modifier.isFinal(modifiers)
+            && !method.isStatic();
+    }
+
+    /** A class that cannot be intercepted may still have a binding, as long as no interceptor is enabled for it. */
+    private static boolean canBeExtended(Class<?> type) {
+        return !Modifier.isFinal(type.getModifiers()) && !type.isSealed()
+            && Stream.of(type.getDeclaredConstructors()).noneMatch(constructor -> Modifier.isPrivate(constructor.getModifiers()));
+    }
+
+    private static boolean intercepts(Annotation annotation, BeanManager beans) {
+        Class<? extends Annotation> type = annotation.annotationType();
+        return type == Interceptors.class || beans.isInterceptorBinding(type) || beans.isStereotype(type)
+            && beans.getStereotypeDefinition(type).stream().anyMatch(part -> beans.isInterceptorBinding(part.annotationType()));
+    }
+
+    void addInterceptor(@Observes AfterBeanDiscovery discovery) {
+        if (isNeeded) {
+            discovery.addBean(new Last());
+        }
+    }
+
+    @InterceptorBinding
+    @Retention(RetentionPolicy.RUNTIME)
+    @interface Innermost {
+    }
+
+    private static final class Literal extends AnnotationLiteral<Innermost> implements Innermost {
+        private static final long serialVersionUID = 1;
+    }
+
+    /** It has no annotations, which would make a bean archive of {@code lockstep-api}. */
+    private static final class Last implements Interceptor<Last>, Prioritized {
+        @Override
+        public @Nullable Object intercept(InterceptionType type, Last instance, InvocationContext call) throws Exception {
+            try {
+                return call.proceed();
+            } finally {
+                Optional.ofNullable(AT_END.get()).ifPresent(Runnable::run);
+            }
+        }
+
+        @Override
+        public boolean intercepts(InterceptionType type) {
+            return type == InterceptionType.AROUND_INVOKE;
+        }
+
+        @Override
+        public Set<Annotation> getInterceptorBindings() {
+            return Set.of(new Literal());
+        }
+
+        @Override
+        public int getPriority() {
+            return Integer.MAX_VALUE;
+        }
+
+        @Override
+        public Last create(CreationalContext<Last> creation) {
+            return this;
+        }
+
+        @Override
+        public void destroy(Last instance, CreationalContext<Last> creation) {
+            creation.release();
+        }
+
+        @Override
+        public Class<?> getBeanClass() {
+            return Last.class;
+        }
+
+        @Override
+        public Set<Type> getTypes() {
+            return Set.of(Last.class, Object.class);
+        }
+
+        @Override
+        public Class<? extends Annotation> getScope() {
+            return Dependent.class;
+        }
+
+        @Override
+        public Set<Annotation> getQualifiers() {
+            return Set.of();
+        }
+
+        @Override
+        public Set<InjectionPoint> getInjectionPoints() {
+            return Set.of();
+        }
+
+        @Override
+        public Set<Class<? extends Annotation>> getStereotypes() {
+            return Set.of();
+        }
+
+        @Override
+        public @Nullable String getName() {
+            return null;
+        }
+
+        @Override
+        public boolean isAlternative() {
+            return false;
+        }
+    }
+}
