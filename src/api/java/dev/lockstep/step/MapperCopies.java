@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import java.lang.ref.SoftReference;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -54,7 +55,7 @@ final class MapperCopies {
         try {
             ObjectMapper copy = original.copy();
             if (!isWhole(copy, original)) {
-                return uncopied(original, "it returns no new mapper with the same modules");
+                return uncopied(original, "it returns no mapper with the same modules");
             }
             return copy.registerModule(new ForeignModule())
                 .setConfig(original.getSerializationConfig()).setConfig(original.getDeserializationConfig());
@@ -68,7 +69,13 @@ final class MapperCopies {
         Set<Object> modules = original.getRegisteredModuleIds();
         boolean sharesFactories = copy.getSerializerFactory().equals(original.getSerializerFactory())
             && copy.getDeserializationContext().getFactory().equals(original.getDeserializationContext().getFactory());
-        return !copy.equals(original) && copy.getRegisteredModuleIds().containsAll(modules) && (sharesFactories || !modules.isEmpty());
+        List<String> ofCopy = new ArrayList<>(kindsOf(copy.getRegisteredModuleIds()));
+        return kindsOf(modules).stream().allMatch(ofCopy::remove) && (sharesFactories || !modules.isEmpty());
+    }
+
+    /** Each {@code SimpleModule} without a name has another number in its id, so only their count can be compared. */
+    private static List<String> kindsOf(Set<Object> modules) {
+        return modules.stream().map(id -> id.toString().replaceFirst("^SimpleModule-\\d+$", "SimpleModule")).toList();
     }
 
     private static ObjectMapper uncopied(ObjectMapper original, String reason) {

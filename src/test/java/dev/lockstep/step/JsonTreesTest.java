@@ -169,7 +169,7 @@ class JsonTreesTest {
                 return new ObjectMapper();
             }
         }.disable(MapperFeature.IGNORE_DUPLICATE_MODULE_REGISTRATIONS);
-        for (ObjectMapper mapper : List.of(new Renewing(), withoutIds)) {
+        for (ObjectMapper mapper : List.of(new Renewing(), new WithUnnamedModule(), withoutIds)) {
             mapper.registerModule(new SimpleModule().addSerializer(int.class, ToStringSerializer.instance));
             assertEquals("{\"unitPrice\":\"7\"}", Json.of(new Line(7), mapper).text());
         }
@@ -178,6 +178,32 @@ class JsonTreesTest {
     @Test
     void usesANewInstanceThatHasTheSameModules() {
         assertEquals("[[1],\"true\"]", Json.of(List.of(new JSONArray("[1]"), true), new Renewing()).text());
+    }
+
+    @SuppressWarnings("serial")
+    static class WithUnnamedModule extends ObjectMapper {
+        WithUnnamedModule() {
+            registerModule(new SimpleModule().addSerializer(Boolean.class, ToStringSerializer.instance));
+        }
+
+        @Override
+        public ObjectMapper copy() {
+            return new WithUnnamedModule();
+        }
+    }
+
+    @Test
+    @SuppressWarnings("serial")
+    void writesTreesIfTheModulesHaveNoNamesOrTheCopyIsTheMapperItself() {
+        ObjectMapper itself = new WithUnnamedModule() {
+            @Override
+            public ObjectMapper copy() {
+                return this;
+            }
+        };
+        for (ObjectMapper mapper : List.of(new WithUnnamedModule(), itself)) {
+            assertEquals("[[1],\"true\"]", Json.of(List.of(new JSONArray("[1]"), true), mapper).text());
+        }
     }
 
     record Paid(String note, BigDecimal sum) implements Event {
