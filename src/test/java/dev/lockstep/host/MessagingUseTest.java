@@ -10,10 +10,13 @@ import dev.lockstep.jms.mailbox.OwnClient;
 import dev.lockstep.jms.team.StrictServlet;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.inject.Produces;
+import jakarta.enterprise.inject.spi.Extension;
 import jakarta.inject.Inject;
 import jakarta.inject.Qualifier;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
+import jakarta.jms.JMSDestinationDefinition;
+import jakarta.jms.JMSException;
 import jakarta.jms.Queue;
 import java.io.IOException;
 import java.lang.annotation.Retention;
@@ -57,6 +60,31 @@ class MessagingUseTest {
         default JMSContext open(Object lookedUp) {
             return ((ConnectionFactory) lookedUp).createContext();
         }
+    }
+
+    interface Catching {
+        default boolean isOfMessaging(Exception failure) {
+            return failure instanceof JMSException;
+        }
+    }
+
+    static class Adding implements Extension {}
+
+    @JMSDestinationDefinition(name = "java:app/jms/orders", interfaceName = "jakarta.jms.Queue")
+    interface Defining {}
+
+    @Test
+    void aClientOutweighsADefinitionAndWithAnExtensionAnInjectedContext() throws IOException {
+        assertTrue(needsTheServer(Defining.class, ConnectionFactory.class));
+        assertFalse(needsTheServer(Defining.class, ConnectionFactory.class, JmsFactory.class));
+        assertTrue(needsTheServer(Injecting.class, Adding.class));
+        assertFalse(needsTheServer(Injecting.class, Adding.class, ConnectionFactory.class, JmsFactory.class));
+    }
+
+    @Test
+    void codeThatOnlyKnowsAnExceptionNeedsOnlyTheApi() throws IOException {
+        assertTrue(needsTheServer(Catching.class));
+        assertFalse(needsTheServer(Catching.class, ConnectionFactory.class));
     }
 
     @ParameterizedTest

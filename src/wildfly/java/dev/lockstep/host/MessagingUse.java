@@ -28,19 +28,22 @@ record MessagingUse(IndexView classes, IndexView ownClasses, List<String> descri
         Pattern.compile("-type>\\s*jakarta\\.jms\\.|<(\\w+:)?(jms-destination|jms-connection-factory|messaging-deployment)[\\s>]");
 
     boolean needsTheServer() {
-        return hasBeans() || !producesContext() && (declaresResources() || injectsResources() || callsTheApi() && !hasClient());
+        return hasBeans() || !hasOwnContext()
+            && (describes(RESOURCE) || injectsResources() || !hasClient() && (definesResources() || callsTheApi()));
     }
 
     private boolean hasBeans() {
         return annotated("jakarta.ejb.MessageDriven").findAny().isPresent() || describes(BEAN);
     }
 
-    private boolean producesContext() {
-        return annotated("jakarta.enterprise.inject.Produces").anyMatch(this::isDefaultContext);
+    /** What a CDI extension adds cannot be read from its class. */
+    private boolean hasOwnContext() {
+        return annotated("jakarta.enterprise.inject.Produces").anyMatch(this::isDefaultContext)
+            || hasClient() && !classes.getAllKnownImplementors("jakarta.enterprise.inject.spi.Extension").isEmpty();
     }
 
-    private boolean declaresResources() {
-        return describes(RESOURCE) || Stream.of("JMSDestinationDefinition", "JMSConnectionFactoryDefinition")
+    private boolean definesResources() {
+        return Stream.of("JMSDestinationDefinition", "JMSConnectionFactoryDefinition")
             .flatMap(name -> Stream.concat(annotated(API + name), annotated(API + name + "s"))).findAny().isPresent();
     }
 
@@ -49,15 +52,23 @@ record MessagingUse(IndexView classes, IndexView ownClasses, List<String> descri
             || injectionPoints("jakarta.annotation.Resource").anyMatch(point -> typeOf(point).startsWith(API));
     }
 
+    /** Code that only handles messages or exceptions needs no more than the API. */
     private boolean callsTheApi() {
-        return Stream.concat(FACTORIES.stream(), Stream.of("JMSContext", "Session", "Message", "TextMessage", "JMSException"))
-            .anyMatch(name -> !ownClasses.getKnownUsers(API + name).isEmpty());
+        return calls(FACTORIES) || calls(List.of("JMSContext", "Session"))
+            || !hasApi() && calls(List.of("Message", "TextMessage", "JMSException"));
+    }
+
+    private boolean calls(List<String> types) {
+        return types.stream().anyMatch(name -> !ownClasses.getKnownUsers(API + name).isEmpty());
+    }
+
+    private boolean hasApi() {
+        return classes.getClassByName(API + "ConnectionFactory") != null;
     }
 
     /** The API alone is packed by mistake, and a factory alone is a wrapper such as Spring's. */
     private boolean hasClient() {
-        return classes.getClassByName(API + "ConnectionFactory") != null
-            && FACTORIES.stream().anyMatch(name -> !classes.getAllKnownImplementors(API + name).isEmpty());
+        return hasApi() && FACTORIES.stream().anyMatch(name -> !classes.getAllKnownImplementors(API + name).isEmpty());
     }
 
     private boolean describes(Pattern element) {
