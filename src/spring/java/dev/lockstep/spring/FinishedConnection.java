@@ -137,13 +137,13 @@ final class FinishedConnection extends ConnectionHolder {
 
     @Override
     public void setRollbackOnly() {
-        method().ifPresent(one -> one.setRollbackOnly(true));
+        method().ifPresent(JoinedMethod::noteFailure);
         original.setRollbackOnly();
     }
 
     @Override
     public void resetRollbackOnly() {
-        running().ifPresent(one -> one.setRollbackOnly(false));
+        running().ifPresent(JoinedMethod::forgetFailure);
         original.resetRollbackOnly();
     }
 }

@@ -1,8 +1,11 @@
 package dev.lockstep.spring;
 
 import java.lang.reflect.Method;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +30,7 @@ final class HibernateChanges {
         }
     }
 
-    /** An attribute whose class has no {@code equals}, such as one that is converted to JSON, differs from its own snapshot. */
+    /** Whether it has dirty attributes, and each of them is unchanged, or has been stored by another transaction. */
     private static boolean onlySeemsDirty(Object session) {
         if (Boolean.TRUE.equals(call(get(session, "getActionQueue"), "areInsertionsOrDeletionsQueued"))) {
             return false;
@@ -35,23 +38,35 @@ final class HibernateChanges {
         boolean hasSuchAttribute = false;
         for (Map.Entry<?, ?> entity : (Map.Entry<?, ?>[]) get(get(session, "getPersistenceContext"), "reentrantSafeEntityEntries")) {
             Object persister = get(entity.getValue(), "getPersister");
+            Object[] types = (Object[]) get(persister, "getPropertyTypes");
             Object[] values = (Object[]) get(persister, "getValues", entity.getKey());
             Object[] snapshot = (Object[]) call(entity.getValue(), "getLoadedState");
             if (snapshot == null) {
                 continue;
             }
-            int[] dirty = (int[]) call(persister, "findDirty", values, snapshot, entity.getKey(), session);
-            for (int attribute : Objects.requireNonNullElse(dirty, new int[0])) {
-                Object type = ((Object[]) get(persister, "getPropertyTypes"))[attribute];
-                Object copy = call(type, "deepCopy", values[attribute], get(session, "getFactory"));
-                if (Boolean.TRUE.equals(call(type, "isEqual", values[attribute], copy))
-                        || !Objects.deepEquals(stored(type, values[attribute]), stored(type, snapshot[attribute]))) {
+            List<Integer> dirty = indexes(call(persister, "findDirty", values, snapshot, entity.getKey(), session));
+            List<Integer> changed = dirty.stream().filter(one -> hasChanged(session, types[one], values[one], snapshot[one])).toList();
+            if (!changed.isEmpty()) {
+                Object row = call(persister, "getDatabaseSnapshot", get(entity.getValue(), "getId"), session);
+                if (row == null || !Collections.disjoint(changed, indexes(call(persister, "findModified", row, values, entity.getKey(),
+                        session)))) {
                     return false;
                 }
-                hasSuchAttribute = true;
             }
+            hasSuchAttribute |= !dirty.isEmpty();
         }
         return hasSuchAttribute;
+    }
+
+    private static List<Integer> indexes(@Nullable Object found) {
+        return found instanceof int[] some ? IntStream.of(some).boxed().toList() : List.of();
+    }
+
+    /** An attribute whose class has no {@code equals}, such as one that is converted to JSON, is always dirty. */
+    private static boolean hasChanged(Object session, Object type, @Nullable Object value, @Nullable Object before) {
+        boolean hasEquals = Boolean.TRUE.equals(call(type, "isEqual", value, call(type, "deepCopy", value, get(session, "getFactory"))));
+        return hasEquals ? !Boolean.TRUE.equals(call(type, "isEqual", value, before))
+            : !Objects.deepEquals(stored(type, value), stored(type, before));
     }
 
     /** The value of the column, or null if the attribute has no converter. */

@@ -1,5 +1,6 @@
 package dev.lockstep.spring;
 
+import dev.lockstep.internal.OpenConnectionRepository;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
@@ -70,8 +71,13 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
         return isRollbackOnly;
     }
 
-    void setRollbackOnly(boolean value) {
-        isRollbackOnly = value;
+    /** A method has failed: this one, or one that it has called. That counts only if there is something to undo. */
+    void noteFailure() {
+        isRollbackOnly = hasPushed || OpenConnectionRepository.hasUnfinishedWork(holder.getConnection());
+    }
+
+    void forgetFailure() {
+        isRollbackOnly = false;
     }
 
     /** Called before each use of the connection by the application. */
@@ -107,8 +113,6 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
         }
         hasPushed = true;
         if (start == Start.AUTOCOMMIT) {
-            // what has failed so far is stored, and a refusal would only leave it without its message
-            isRollbackOnly = false;
             try {
                 holder.getConnection().setAutoCommit(false);
             } catch (SQLException e) {
@@ -133,7 +137,8 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
         if (!hasPushed) {
             return;
         }
-        if (isRollbackOnly || ConnectionState.isAborted(holder.getConnection())) {
+        // a refusal would only leave the rows that are stored already without their messages
+        if ((isRollbackOnly && !hasAutocommitted) || ConnectionState.isAborted(holder.getConnection())) {
             throw new InvalidDataAccessApiUsageException("the method was rolled back: a statement or a @Transactional method has failed,"
                 + " and its exception was caught. Rethrow it, or use REQUIRES_NEW for the part that may fail");
         }

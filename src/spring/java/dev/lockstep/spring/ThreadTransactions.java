@@ -37,6 +37,7 @@ final class ThreadTransactions implements TransactionExecutionListener {
         private final @Nullable ConnectionHolder holder;
         private boolean isSuspended;
         private boolean isCommitting;
+        private boolean isCompleting;
         private boolean hasCommitted;
         private boolean hasPushedLate;
         private @Nullable DataSource pushedInside;
@@ -54,8 +55,9 @@ final class ThreadTransactions implements TransactionExecutionListener {
             return status.isReadOnly();
         }
 
+        /** Hibernate calls some listeners after the database's commit, and before Spring reports it. */
         void notePush(DataSource database) {
-            if (hasCommitted || !WATCHED.get().contains(this)) {
+            if (hasCommitted || (isCommitting && isCompleting && !isSuspended) || !WATCHED.get().contains(this)) {
                 hasPushedLate = true;
             } else if (isSuspended) {
                 pushedInside = database;
@@ -84,6 +86,11 @@ final class ThreadTransactions implements TransactionExecutionListener {
         @Override
         public void beforeCommit(boolean readOnly) {
             isCommitting = true;
+        }
+
+        @Override
+        public void beforeCompletion() {
+            isCompleting = true;
         }
 
         @Override

@@ -6,8 +6,10 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.Id;
 import java.util.UUID;
+import org.hibernate.annotations.JdbcTypeCode;
+import org.hibernate.type.SqlTypes;
 
-/** Hibernate always finds it dirty, because its text has no {@code equals}. */
+/** Hibernate always finds it dirty, because its text and its settings have no {@code equals}. */
 @Entity(name = "spring_note")
 class Note {
     @Id
@@ -16,6 +18,12 @@ class Note {
     String name;
     @Convert(converter = ToColumn.class)
     Text text = new Text();
+    @JdbcTypeCode(SqlTypes.JSON)
+    Settings settings = new Settings();
+
+    static class Settings {
+        public String theme = "dark";
+    }
 
     static class Text {
         String content = "first";

@@ -14,10 +14,12 @@ import dev.lockstep.testing.TestQueue;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.PersistenceContext;
+import jakarta.transaction.Synchronization;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.hibernate.Session;
 import org.junit.jupiter.api.function.Executable;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.dao.DataAccessException;
@@ -26,6 +28,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -54,7 +57,8 @@ class SpringJoinedIT extends OnSharedServer {
     void withJdbc() {
         check(withPool(true).start(Events.class, Service.class), this::aFailureUndoesTheMethod, this::aSuccessCommitsTheMethod,
             this::theListenersSqlIsKept, this::aLostListenersSqlIsReported, this::aCaughtFailureIsReported, this::aCaughtRefusalCostsNoRow,
-            this::anEarlierRollbackDoesNotCount, this::aBoundConnectionIsNoTransaction, this::aFailureBeforeTheCommitStoresNothing);
+            this::anEarlierRollbackDoesNotCount, this::aBoundConnectionIsNoTransaction, this::aFailureBeforeTheCommitStoresNothing,
+            this::aCaughtFailureThatHasOnlyReadCostsNothing, this::aCaughtFailureThatHasWrittenIsReported);
     }
 
     @SpringTest
@@ -66,13 +70,24 @@ class SpringJoinedIT extends OnSharedServer {
 
     @SpringTest
     void withJpa() {
-        Application application = withPool(true).withJpa().with("spring.datasource.hikari.auto-commit", true);
-        TestDatabase.ofTestServer().execute("create table if not exists spring_note (id uuid, name text, text text)");
-        check(application.start(Events.class, Service.class, Entities.class),
+        check(startWithJpa(withPool(true), true),
             this::anEntityIsRefused, this::aListenersEntityIsReported, this::aSuccessCommitsTheMethod, this::autocommittedSqlIsReported,
             this::anEarlierRollbackDoesNotCount, this::aMethodIsRefusedAfterAReadOnlyTransaction, this::aCallbackIsRefusedWithAutocommit,
             this::aFailureBeforeTheCommitStoresNothing, this::anAttributeWithoutEqualsIsNoChange,
-            this::aLaterTransactionDoesNotWriteARefusedEntity, this::aFailureThatIsStoredAlreadyCostsNoMessage);
+            this::aLaterTransactionDoesNotWriteARefusedEntity, this::aFailureThatIsStoredAlreadyCostsNoMessage,
+            this::aCaughtFailureAfterThePushCostsNoMessage);
+    }
+
+    @SpringTest
+    void withJpaWithoutAutocommit() {
+        check(startWithJpa(new Application(), false), this::aListenerOfHibernateMayPushAfterTheCommit,
+            this::aChangeThatAnotherTransactionHasStoredIsNotLost, this::aCaughtFailureThatHasOnlyReadCostsNothing);
+    }
+
+    private static ConfigurableApplicationContext startWithJpa(Application application, boolean autoCommit) {
+        TestDatabase.ofTestServer().execute("create table if not exists spring_note (id uuid, name text, text text, settings jsonb)");
+        return application.withJpa().with("spring.datasource.hikari.auto-commit", autoCommit)
+            .start(Events.class, Service.class, Entities.class);
     }
 
     @SpringTest
@@ -237,6 +252,75 @@ class SpringJoinedIT extends OnSharedServer {
             push("job");
         })));
         assertStored(List.of("order"), List.of("job"));
+    }
+
+    private void aCaughtFailureAfterThePushCostsNoMessage() {
+        assertNull(inListener(() -> inMethod(() -> {
+            insert("order");
+            push("job");
+            assertThrows(IllegalStateException.class, () -> inMethod(SpringJoinedIT::fail));
+        })));
+        assertStored(List.of("order"), List.of("job"));
+    }
+
+    private void aCaughtFailureThatHasOnlyReadCostsNothing() {
+        assertNull(inListener(() -> inMethod(() -> {
+            assertThrows(DataAccessException.class,
+                () -> inMethod(() -> context.getBean(JdbcTemplate.class).queryForObject("select 1 where false", Integer.class)));
+            insert("order");
+            push("job");
+        })));
+        assertStored(List.of("order"), List.of("job"));
+    }
+
+    private void aCaughtFailureThatHasWrittenIsReported() {
+        assertSays("was rolled back", inListener(() -> inMethod(() -> {
+            assertThrows(IllegalStateException.class, () -> inMethod(() -> {
+                insert("debit");
+                fail();
+            }));
+            push("job");
+        })));
+        assertStored(List.of(), List.of());
+    }
+
+    /** Hibernate calls its post-commit listeners at the same point. */
+    private void aListenerOfHibernateMayPushAfterTheCommit() {
+        inMethod(() -> {
+            persist("order");
+            Session session = (Session) context.getBean(Entities.class).entities.getDelegate();
+            session.getTransaction().registerSynchronization(new Synchronization() {
+                @Override
+                public void beforeCompletion() {
+                    push("before");
+                }
+
+                @Override
+                public void afterCompletion(int status) {
+                    push("after");
+                }
+            });
+        });
+        assertStored(List.of("order"), List.of("before", "after"));
+    }
+
+    private void aChangeThatAnotherTransactionHasStoredIsNotLost() {
+        EntityManager entities = context.getBean(Entities.class).entities;
+        TransactionTemplate own = new TransactionTemplate(context.getBean(JpaTransactionManager.class));
+        own.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        Note note = new Note();
+        inMethod(() -> {
+            entities.persist(note);
+            context.publishEvent(new Later(() -> {
+                note.name = "confirmed";
+                own.executeWithoutResult(status -> entities.merge(note));
+                inMethod(() -> push("stored"));
+                note.name = "shipped";
+                inMethod(() -> push("lost"));
+            }));
+        });
+        assertSays("REQUIRES_NEW", context.getBean(Events.class).failures.poll());
+        assertStored(List.of(), List.of("stored"));
     }
 
     private void aRowFollowsThePushOfAnotherManager() {
