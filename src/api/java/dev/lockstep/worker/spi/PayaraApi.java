@@ -26,6 +26,8 @@ final class PayaraApi {
     final Method push;
     final Method pop;
     final Method copy;
+    /** Returns the connection that the application holds. */
+    final Method ofApplication;
     final Property instance;
     final Property transaction;
     final Property connections;
@@ -78,6 +80,7 @@ final class PayaraApi {
         Class<?> connection = Class.forName("com.sun.enterprise.transaction.spi.TransactionalResource");
         isEnlisted = connection.getMethod("isEnlisted");
         supportsXa = connection.getMethod("supportsXA");
+        ofApplication = Class.forName("com.sun.enterprise.resource.ResourceHandle").getMethod("getUserConnection");
     }
 
     /** Empty on another server. */
@@ -101,9 +104,13 @@ final class PayaraApi {
             ? open : List.of();
     }
 
+    boolean isEnlisted(Object connection) {
+        return Boolean.TRUE.equals(call(isEnlisted, connection));
+    }
+
     /** Whether it is in a transaction, without XA. */
     boolean isInLocalTransaction(Object connection) {
-        return Boolean.TRUE.equals(call(isEnlisted, connection)) && Boolean.FALSE.equals(call(supportsXa, connection));
+        return isEnlisted(connection) && Boolean.FALSE.equals(call(supportsXa, connection));
     }
 
     void beforeEachEjbCall(Consumer<Object> action) {

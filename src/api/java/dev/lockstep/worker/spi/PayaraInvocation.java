@@ -243,7 +243,7 @@ final class PayaraInvocation {
     }
 
     private Object noConnections() {
-        List<Object> open = new ArrayList<>();
+        List<Object> open = new PayaraConnections(api);
         return implement(api.connectionList, (proxy, method, arguments) -> open);
     }
 

@@ -49,16 +49,19 @@ public class DatabaseMigration {
     @Resource(lookup = "java:comp/env/jdbc/lockstep")
     private DataSource database;
     private final PayaraPoolLog poolLog = new PayaraPoolLog();
+    private final EarlyConnections early = new EarlyConnections();
 
     @PostConstruct
     void start() {
         poolLog.addFilter();
+        early.addFilter(database);
         StartStep.run(this::migrate);
     }
 
     @PreDestroy
     void stop() {
         poolLog.removeFilter();
+        early.removeFilter();
     }
 
     private void migrate() {

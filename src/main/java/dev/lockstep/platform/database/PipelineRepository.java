@@ -35,8 +35,6 @@ public abstract class PipelineRepository {
     private MoveGuard guard;
     @Inject
     private IsolationLevel isolation;
-    @Inject
-    private BorrowedConnections borrowed;
     @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
     private TransactionSynchronizationRegistry transaction;
 
@@ -169,7 +167,6 @@ public abstract class PipelineRepository {
     }
 
     private void send(Pipeline trip, Connection connection) {
-        borrowed.refuseIfBorrowed();
         if (!trip.hasWrite()) {
             trip.runOn(connection, schema);
             return;

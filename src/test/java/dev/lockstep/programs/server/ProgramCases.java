@@ -40,6 +40,29 @@ interface ProgramCases {
     }
 
     @Test
+    default void aConnectionWithoutAutocommitJoinsIfItHasOnlyRead() {
+        application().assertObey(Stream.of("", "throw").map("manual_connection { user_transaction { twins { held apply } %s } }"::formatted)
+            .flatMap(text -> Stream.of(Program.of(Entry.SERVLET, text), Program.of(Entry.REGULAR_HANDLER, text))).toList());
+    }
+
+    /** For a servlet on Payara, the server alone decides that. */
+    @Test
+    default void aConnectionThatHasOtherWorkStaysOutside() {
+        List<Entry> entries = ProgramsArchive.ON_PAYARA ? List.of(Entry.REGULAR_HANDLER) : List.of(Entry.SERVLET, Entry.REGULAR_HANDLER);
+        application().assertObey(Stream.of("read_only_connection", "cursor", "own_transaction", "closed_by_ejb")
+            .flatMap(other -> Stream.of("", "throw").map((other + " { user_transaction { twins { jdbc apply } %s } }")::formatted))
+            .flatMap(text -> entries.stream().map(entry -> Program.of(entry, text))).toList());
+    }
+
+    @Test
+    default void theOpenConnectionOfASuspendedTransactionStaysInIt() {
+        application().assertObey(Stream.of("apply", "apply_at_commit", "jms").flatMap(message -> Stream.of(
+            "required { connection { twins { held apply } not_supported { user_transaction { twins { jdbc %s } } } } throw }",
+            "required { connection { try { not_supported { user_transaction { twins { jdbc %s } throw } } } twins { held apply } } }")
+            .map(text -> Program.of(Entry.SERVLET, text.formatted(message)))).toList());
+    }
+
+    @Test
     default void aTransactionInsideASuspendedOneHasItsOwnOutcome() {
         application().assertObey(Stream.of("jdbc", "hibernate flush").flatMap(row -> Stream.of(
             "required { twins { %s apply } not_supported { user_transaction { twins { jdbc apply } } } throw }".formatted(row),

@@ -60,16 +60,7 @@ class ServerProgramsIT implements ProgramCases {
         assertTrue(outcome.refusals().contains("USER_TRANSACTION: jakarta.transaction.RollbackException"), outcome::toString);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"apply", "apply_at_commit", "jms"})
-    void aStepOnTheConnectionOfASuspendedTransactionIsRefused(String message) {
-        Outcome outcome = inServlet("required { connection { not_supported { user_transaction { twins { " + message + " } } } } }");
-
-        assertEquals(List.of(), outcome.messages(), outcome::toString);
-        assertTrue(outcome.refusals().contains("use a REQUIRES_NEW method"), outcome::toString);
-    }
-
-    /** The second begin takes in the connection of EclipseLink, which is back in the pool, and is the next that the pool hands out. */
+    /** The second begin must not take in the connection of EclipseLink, which is back in the pool, and is the next that the pool hands out. */
     @Test
     void aStepOfItsOwnIsNotLostWithATransactionThatFollowsATimeout() {
         assertStored(List.of(), List.of(2), inServlet("""

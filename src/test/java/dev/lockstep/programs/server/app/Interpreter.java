@@ -32,6 +32,7 @@ final class Interpreter {
     private final Entry entry;
     private final Books books;
     private final HandlerContext context;
+    private final OpenConnections connections;
     private EntityManager lastProvider;
 
     private interface Call {
@@ -44,6 +45,7 @@ final class Interpreter {
         this.entry = entry;
         this.books = books;
         this.context = context;
+        this.connections = new OpenConnections(container);
     }
 
     void run(List<Statement> program) {
@@ -94,6 +96,16 @@ final class Interpreter {
                     run(body, current, connection);
                 }
             }
+            case READ_ONLY_CONNECTION -> connections.besideReader(() -> run(body, current, held));
+            case CURSOR -> connections.besideCursor(() -> run(body, current, held));
+            case OWN_TRANSACTION -> connections.inOwnTransaction(own -> {
+                String id = books.write(current);
+                write(Word.HELD, id, current, own);
+                write(Word.APPLY, id, current, own);
+                runQuietly(body, current, held);
+            });
+            case MANUAL_CONNECTION -> connections.withoutAutocommit(manual -> run(body, current, manual));
+            case CLOSED_BY_EJB -> connections.afterClosingElsewhere(() -> run(body, current, held));
             case TRY -> runQuietly(body, current, held);
             case TWINS -> {
                 String id = books.write(current);

@@ -24,6 +24,14 @@ public enum Word {
     ECLIPSELINK_LISTENER("eclipseLink.persist(withPostPersist(() -> {", "}));"),
 
     CONNECTION("try (Connection held = dataSource.getConnection()) {", "}"),
+    /** The body does not use these three connections. */
+    READ_ONLY_CONNECTION("try (Connection reader = readOnly(dataSource)) {", "}"),
+    CURSOR("try (ResultSet streamed = firstRow(dataSource)) {", "streamed.next(); }"),
+    OWN_TRANSACTION("try (Connection own = withoutAutocommit(dataSource)) { insert(own); apply(push);", "own.commit(); }"),
+    /** Has no autocommit, as in DayTrader, and has read a row. */
+    MANUAL_CONNECTION("try (Connection held = withoutAutocommit(dataSource)) { select(held);", "}"),
+    /** Another request has the connection meanwhile, and rolls back. */
+    CLOSED_BY_EJB("ejb.close(dataSource.getConnection()); whileAnotherRequestHasIt(() -> {", "});"),
     TRY("try {", "} catch (RuntimeException ignored) { }"),
     /** Holds a row and a message with the same id. */
     TWINS("", ""),

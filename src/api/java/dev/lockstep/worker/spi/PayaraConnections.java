@@ -1,0 +1,83 @@
+package dev.lockstep.worker.spi;
+
+import dev.lockstep.internal.OpenConnectionRepository;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The open connections of an invocation that Lockstep has entered. Payara goes through them to enlist them, so that leaves out those that
+ * only read, or are in the middle of a transaction that the application commits itself.
+ */
+@NullMarked
+final class PayaraConnections extends AbstractList<Object> {
+    private final PayaraApi api;
+    private final List<Object> open = new ArrayList<>();
+
+    PayaraConnections(PayaraApi api) {
+        this.api = api;
+    }
+
+    @Override
+    public Object get(int index) {
+        return open.get(index);
+    }
+
+    @Override
+    public int size() {
+        return open.size();
+    }
+
+    @Override
+    public void add(int index, Object connection) {
+        open.add(index, connection);
+    }
+
+    @Override
+    public boolean remove(@Nullable Object connection) {
+        return open.remove(connection);
+    }
+
+    @Override
+    public void clear() {
+        open.clear();
+    }
+
+    @Override
+    public Iterator<Object> iterator() {
+        Iterator<Object> joining = open.stream().filter(one -> api.isEnlisted(one) || !hasOtherWork(one)).toList().iterator();
+        return new Iterator<>() {
+            private @Nullable Object last;
+
+            @Override
+            public boolean hasNext() {
+                return joining.hasNext();
+            }
+
+            @Override
+            public Object next() {
+                last = joining.next();
+                return last;
+            }
+
+            @Override
+            public void remove() {
+                open.remove(last);
+            }
+        };
+    }
+
+    private boolean hasOtherWork(Object one) {
+        try {
+            return PayaraApi.call(api.ofApplication, one) instanceof Connection connection && !connection.isClosed()
+                && (connection.isReadOnly() || OpenConnectionRepository.hasUnfinishedWork(connection));
+        } catch (SQLException isBroken) {
+            return false;
+        }
+    }
+}
