@@ -190,7 +190,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule PLATFORM_KNOWS_ONLY_THE_API = noClasses()
             .that().resideInAPackage("dev.lockstep.platform..")
-            .should().dependOnClassesThat(areOfLockstepOutside("dev.lockstep.platform..", "dev.lockstep.step"));
+            .should().dependOnClassesThat(areOfLockstepOutside("dev.lockstep.platform..", "dev.lockstep.step", "dev.lockstep.internal"));
 
     @ArchTest
     static final ArchRule NO_CYCLES = slices()

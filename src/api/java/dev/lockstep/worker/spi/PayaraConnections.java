@@ -1,8 +1,6 @@
 package dev.lockstep.worker.spi;
 
 import dev.lockstep.internal.OpenConnectionRepository;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -73,11 +71,6 @@ final class PayaraConnections extends AbstractList<Object> {
     }
 
     private boolean hasOtherWork(Object one) {
-        try {
-            return PayaraApi.call(api.ofApplication, one) instanceof Connection connection && !connection.isClosed()
-                && (connection.isReadOnly() || OpenConnectionRepository.hasUnfinishedWork(connection));
-        } catch (SQLException isBroken) {
-            return false;
-        }
+        return OpenConnectionRepository.hasOtherWork(PayaraApi.call(api.ofApplication, one));
     }
 }

@@ -1,6 +1,5 @@
 package dev.lockstep.programs.server;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -60,7 +59,7 @@ class ServerProgramsIT implements ProgramCases {
         assertTrue(outcome.refusals().contains("USER_TRANSACTION: jakarta.transaction.RollbackException"), outcome::toString);
     }
 
-    /** The second begin must not take in the connection of EclipseLink, which is back in the pool, and is the next that the pool hands out. */
+    /** The second begin must not take in the connection of EclipseLink, which is the next that the pool hands out. */
     @Test
     void aStepOfItsOwnIsNotLostWithATransactionThatFollowsATimeout() {
         assertStored(List.of(), List.of(2), inServlet("""

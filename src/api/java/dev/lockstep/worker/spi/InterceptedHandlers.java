@@ -1,6 +1,5 @@
-package dev.lockstep.internal;
+package dev.lockstep.worker.spi;
 
-import dev.lockstep.worker.spi.QueueHandler;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.context.spi.CreationalContext;
 import jakarta.enterprise.event.Observes;
@@ -35,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lets the server see the end of a handler's method before the handler's interceptors do, which may clear the logging context. A handler
  * without interceptors gets none. Those that only {@code beans.xml} enables still come first, because no priority places one behind them.
+ * For internal use.
  */
 @NullMarked
 public class InterceptedHandlers implements Extension {
