@@ -6,8 +6,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Notices that a handler fails because its application is being stopped. WildFly stops the beans that a handler calls before it tells the
- * handler. Such a failure costs no attempt, and the handler takes no further message.
+ * Notices that a handler fails because its application is being stopped. A server stops the beans that a handler calls before it tells
+ * the handler. Such a failure costs no attempt, and the handler takes no further message.
  */
 @NullMarked
 final class UndeploymentDetector {

@@ -6,6 +6,7 @@ import dev.lockstep.hold.RetryBarrier;
 import dev.lockstep.internal.CallState;
 import dev.lockstep.internal.HotPartitionDetector;
 import dev.lockstep.internal.SequentialHandler;
+import dev.lockstep.platform.deployment.PayaraApplication;
 import dev.lockstep.platform.deployment.WildFlyApplication;
 import dev.lockstep.platform.error.FailureLog;
 import dev.lockstep.platform.error.LogText;
@@ -62,7 +63,8 @@ final class Worker implements RunningHandler {
         this.queue = queue;
         this.services = services;
         this.resting = selecting == null ? State.WAITING : State.IDLE;
-        this.undeployment = new UndeploymentDetector(() -> WildFlyApplication.isIncomplete(handler.type()), System::nanoTime);
+        this.undeployment = new UndeploymentDetector(
+            () -> WildFlyApplication.isIncomplete(handler.type()) || PayaraApplication.isStopping(handler.type()), System::nanoTime);
         this.completer = new Completer(services.threads()::execute, () -> plan().concurrency(), e -> FAILURES.add(plan.name(), e));
         this.buffer = new PrefetchBuffer(services.sources().renewals());
         RetryBarrier barrier = new RetryBarrier(queue);

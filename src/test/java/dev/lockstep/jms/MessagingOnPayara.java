@@ -3,16 +3,21 @@ package dev.lockstep.jms;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.PayaraServer;
+import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.worker.setup.HeldStart;
 import dev.lockstep.worker.setup.Starts;
 import dev.lockstep.worker.setup.StartsBean;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 import org.jboss.arquillian.container.test.api.Deployer;
 import org.jboss.arquillian.container.test.api.Deployment;
@@ -61,6 +66,11 @@ class MessagingOnPayara {
         return HeldStart.war("migrating.war", StartsBean.class, Starts.InListener.class);
     }
 
+    @Deployment(name = "stopping", testable = false, managed = false)
+    static WebArchive stopping() {
+        return ShrinkWrap.create(WebArchive.class, "stopping.war").addClass(SlowStop.class);
+    }
+
     /** No earlier test may have switched the domain. The shop's crash is also the restart that the switch needs. */
     @Test
     @Order(1)
@@ -86,6 +96,37 @@ class MessagingOnPayara {
         } finally {
             server.undeploy("habits");
         }
+    }
+
+    @Test
+    @Order(3)
+    void aFailureCountsUnlessTheApplicationIsStopping() {
+        if (!isSwitched) {
+            server.installJms();
+        }
+        Broker broker = Broker.ofTestServer();
+        TestDatabase database = TestDatabase.ofTestServer();
+        database.execute("create table public.stop_books (); create sequence public.stop_calls");
+        broker.http().post("/api/v1/configure", Map.of("queue", SlowStop.QUEUE, "options", Map.of("ordered", false, "retryLimit", 0)));
+        Callable<List<String>> deadLetters = () -> broker.http().get("/api/v1/dlq?queue=" + SlowStop.QUEUE).json()
+            .findValuesAsText("transactionId");
+        deployer.deploy("stopping");
+        broker.push(SlowStop.QUEUE, "Default", "running", "job");
+        Awaitility.await().until(deadLetters, List.of("running")::equals);
+
+        CompletableFuture<Void> undeployment;
+        try (SqlSession holder = SqlSession.open(database).run("lock table public.stop_books")) {
+            undeployment = CompletableFuture.runAsync(() -> server.undeploy("stopping"));
+            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> database.number(
+                "select count(*) from pg_locks where relation = 'public.stop_books'::regclass and not granted") > 0);
+            long calls = database.number("select last_value from public.stop_calls");
+            broker.push(SlowStop.QUEUE, "Default", "stopping", "job");
+            Awaitility.await().until(() -> database.number("select last_value from public.stop_calls") > calls);
+        }
+        undeployment.join();
+
+        List<JsonNode> left = Broker.messages(broker.pop(SlowStop.QUEUE, "wait=true&timeout=5000"));
+        assertEquals(List.of("stopping"), left.stream().map(job -> job.get("transactionId").asText()).toList());
     }
 
     private void runOtherApplications() throws Exception {

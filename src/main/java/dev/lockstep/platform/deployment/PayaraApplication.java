@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** One deployment of an application in Payara's registry. */
 @NullMarked
 public final class PayaraApplication {
+    private static final String GLOBALS = "org.glassfish.internal.api.Globals";
     private static final Set<String> MODULE_LOADERS =
         Set.of("org.glassfish.web.loader.WebappClassLoader", "org.glassfish.javaee.full.deployment.EarClassLoader");
 
@@ -55,10 +56,45 @@ public final class PayaraApplication {
         return StartPhase.STARTED;
     }
 
+    /**
+     * Whether the server has begun to stop the application of this class. It stops the enterprise beans one by one, and says nothing
+     * before. False if the server does not report it.
+     */
+    public static boolean isStopping(Class<?> type) {
+        try {
+            for (PayaraApplication application : using(type.getClassLoader())) {
+                if (application.hasStoppedBean()) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            return false;
+        }
+    }
+
+    private boolean hasStoppedBean() throws ReflectiveOperationException {
+        Class<?> kind = Class.forName("com.sun.ejb.containers.EjbContainerUtil");
+        Object containers = Class.forName(GLOBALS).getMethod("get", Class.class).invoke(null, kind);
+        Object descriptor = descriptor();
+        for (Object bean : descriptor == null ? List.of() : all(descriptor, "getEjbDescriptors")) {
+            Object container = kind.getMethod("getContainer", long.class).invoke(containers, get(bean, "getUniqueId"));
+            if (container == null || Boolean.TRUE.equals(get(container, "isStopped"))
+                || Boolean.TRUE.equals(get(container, "isUndeployed"))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private @Nullable Object descriptor() throws ReflectiveOperationException {
+        return entry.getClass().getMethod("getMetaData", Class.class)
+            .invoke(entry, Class.forName("com.sun.enterprise.deployment.Application"));
+    }
+
     /** The entity manager factories of the application and its modules. */
     public List<Object> persistenceUnits() throws ReflectiveOperationException {
-        Object descriptor = entry.getClass().getMethod("getMetaData", Class.class)
-            .invoke(entry, Class.forName("com.sun.enterprise.deployment.Application"));
+        Object descriptor = descriptor();
         if (descriptor == null) {
             return List.of();
         }
@@ -72,7 +108,7 @@ public final class PayaraApplication {
     private static List<Object> entries() throws ReflectiveOperationException {
         Class<?> globals;
         try {
-            globals = Class.forName("org.glassfish.internal.api.Globals");
+            globals = Class.forName(GLOBALS);
         } catch (ClassNotFoundException onAnotherServer) {
             return List.of();
         }
