@@ -28,6 +28,8 @@ final class PayaraApi {
     final Method copy;
     /** Returns the connection that the application holds. */
     final Method ofApplication;
+    /** Returns the component that holds a connection, or null once that is closed. */
+    final Method holder;
     final Property instance;
     final Property transaction;
     final Property connections;
@@ -80,6 +82,7 @@ final class PayaraApi {
         Class<?> connection = Class.forName("com.sun.enterprise.transaction.spi.TransactionalResource");
         isEnlisted = connection.getMethod("isEnlisted");
         supportsXa = connection.getMethod("supportsXA");
+        holder = connection.getMethod("getComponentInstance");
         ofApplication = Class.forName("com.sun.enterprise.resource.ResourceHandle").getMethod("getUserConnection");
     }
 

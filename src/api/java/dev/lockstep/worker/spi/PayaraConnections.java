@@ -10,15 +10,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The open connections of an invocation that Lockstep has entered. Payara goes through them to enlist them, so that leaves out those that
- * only read, or are in the middle of a transaction that the application commits itself.
+ * only read, or are in the middle of a transaction that the application commits itself. It also leaves out those that another invocation
+ * has closed. They stay in this list, although they may serve another request by now.
  */
 @NullMarked
 final class PayaraConnections extends AbstractList<Object> {
     private final PayaraApi api;
+    private final @Nullable Object component;
     private final List<Object> open = new ArrayList<>();
 
-    PayaraConnections(PayaraApi api) {
+    PayaraConnections(PayaraApi api, @Nullable Object component) {
         this.api = api;
+        this.component = component;
     }
 
     @Override
@@ -48,7 +51,8 @@ final class PayaraConnections extends AbstractList<Object> {
 
     @Override
     public Iterator<Object> iterator() {
-        Iterator<Object> joining = open.stream().filter(one -> api.isEnlisted(one) || !hasOtherWork(one)).toList().iterator();
+        Iterator<Object> joining = open.stream().filter(one -> isOwn(one) && (api.isEnlisted(one) || !hasOtherWork(one))).toList()
+            .iterator();
         return new Iterator<>() {
             private @Nullable Object last;
 
@@ -68,6 +72,10 @@ final class PayaraConnections extends AbstractList<Object> {
                 open.remove(last);
             }
         };
+    }
+
+    private boolean isOwn(Object one) {
+        return PayaraApi.call(api.holder, one) == component;
     }
 
     private boolean hasOtherWork(Object one) {

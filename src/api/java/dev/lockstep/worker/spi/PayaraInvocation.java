@@ -72,7 +72,7 @@ final class PayaraInvocation {
         PayaraInvocation copy = new PayaraInvocation(api, Objects.requireNonNull(call(api.copy, invocation)));
         // Payara lists no connections for an invocation without an instance
         copy.set(api.instance, copy);
-        copy.set(api.connections, noConnections());
+        copy.set(api.connections, copy.noConnections());
         copy.set(api.transaction, ofThread().orElse(null));
         keepConnectionsDuringCall();
         call(api.push, api.manager, copy.invocation);
@@ -243,7 +243,7 @@ final class PayaraInvocation {
     }
 
     private Object noConnections() {
-        List<Object> open = new PayaraConnections(api);
+        List<Object> open = new PayaraConnections(api, get(api.instance));
         return implement(api.connectionList, (proxy, method, arguments) -> open);
     }
 
