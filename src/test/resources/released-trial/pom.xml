@@ -24,6 +24,11 @@
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-json</artifactId></dependency>
     <dependency><groupId>org.mockito</groupId><artifactId>mockito-core</artifactId></dependency>
     <dependency><groupId>org.springframework.retry</groupId><artifactId>spring-retry</artifactId></dependency>
+
+    <!-- Only the programs that TrialProgram names get these. With JPA, Spring Boot would give the others another transaction manager. -->
+    <dependency><groupId>org.hibernate.orm</groupId><artifactId>hibernate-core</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-orm</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.json</groupId><artifactId>json</artifactId><version>20250517</version><scope>provided</scope></dependency>
   </dependencies>
 
   <build>
@@ -37,6 +42,10 @@
           <execution>
             <phase>compile</phase><goals><goal>build-classpath</goal></goals>
             <configuration><includeScope>runtime</includeScope><outputFile>target/class-path</outputFile></configuration>
+          </execution>
+          <execution>
+            <id>provided</id><phase>compile</phase><goals><goal>build-classpath</goal></goals>
+            <configuration><includeScope>provided</includeScope><outputFile>target/provided-class-path</outputFile></configuration>
           </execution>
         </executions>
       </plugin>

@@ -78,6 +78,11 @@ enum Release {
         return classesOf(application) + TodaysLibraries.classPath(application);
     }
 
+    /** The dependencies of the trial that have the scope {@code provided}. The other class paths leave them out. */
+    String providedClassPath() throws IOException, InterruptedException {
+        return Files.readString(built().resolve(TRIAL).resolve("target/provided-class-path")).strip();
+    }
+
     private String classesOf(String application) throws IOException, InterruptedException {
         return built().resolve(application).resolve("target/classes") + File.pathSeparator;
     }

@@ -11,12 +11,14 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** A program that has found a difference between two releases. It prints what it observes in lines that begin with "= ". */
 record TrialProgram(String name, Path expected) {
     private static final Path EXPECTED = Release.sourcesOf(Release.TRIAL).resolve("expected");
+    private static final Set<String> WITH_PROVIDED = Set.of("MapperWithUnnamedModule", "SpringHibernatePostCommit", "SpringJpaInEvent");
 
     /** CI leaves out the programs of earlier trials, whose output is in the subfolder {@code earlier}. */
     static List<TrialProgram> tested() throws IOException {
@@ -24,6 +26,10 @@ record TrialProgram(String name, Path expected) {
             return files.filter(Files::isRegularFile).sorted()
                 .map(file -> new TrialProgram(file.toFile().getName().replace(".txt", ""), file)).toList();
         }
+    }
+
+    boolean needsProvidedLibraries() {
+        return WITH_PROVIDED.contains(name);
     }
 
     void assertPrintsWhatIsExpected(String classPath, URI server, TestDatabase database) throws IOException, InterruptedException {

@@ -2,6 +2,7 @@ package dev.lockstep.released;
 
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.TestDatabase;
+import java.io.File;
 import java.net.URI;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -24,7 +25,11 @@ class TrialProgramsIT {
     @ParameterizedTest
     @MethodSource("dev.lockstep.released.TrialProgram#tested")
     void aProgramOfTheTrialWorksOnTodaysLibraries(TrialProgram program) throws Exception {
-        String classPath = Release.V1_5_0.orLatestInCi().upgradedClassPath(Release.TRIAL);
+        Release release = Release.V1_5_0.orLatestInCi();
+        String classPath = release.upgradedClassPath(Release.TRIAL);
+        if (program.needsProvidedLibraries()) {
+            classPath += File.pathSeparator + release.providedClassPath();
+        }
         program.assertPrintsWhatIsExpected(classPath, SERVER, TestDatabase.ofTestServer());
     }
 }
