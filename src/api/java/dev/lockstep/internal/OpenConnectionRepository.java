@@ -4,8 +4,10 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** Asks what an application has done so far on a connection that it holds. */
 @NullMarked
@@ -13,31 +15,71 @@ public final class OpenConnectionRepository {
     /** The cursor without a name is this query's own. */
     private static final String HAS_WORK =
         "select pg_current_xact_id_if_assigned() is not null or exists (select from pg_cursors where name <> '' and not is_holdable)";
+    /** Also finds what the end of the transaction would take from it: a lock, a snapshot or a role. */
+    private static final String MUST_GO_ON = HAS_WORK + " " + """
+         or exists (select from pg_locks
+             where pid = pg_backend_pid() and locktype in ('advisory', 'relation') and mode <> 'AccessShareLock')
+         or current_setting('transaction_isolation') <> 'read committed' or current_setting('transaction_read_only') = 'on'
+         or current_user <> session_user""";
+    private static final String ACTIVE_TRANSACTION = "25001";
+
+    private enum State { IDLE, HAS_READ, NOT_FREE }
 
     private OpenConnectionRepository() {
     }
 
-    /** Whether it is an open JDBC connection that is read-only, or has {@linkplain #hasUnfinishedWork unfinished work}. */
-    public static boolean hasOtherWork(@Nullable Object resource) {
+    /**
+     * Chooses the open connections that a new JTA transaction takes in: the idle ones, or else those that have merely read without
+     * autocommit. Beside an idle one, such a connection is usually a batch job's reader that has fetched its last rows.
+     *
+     * @param open the connections, by the server's record of each
+     */
+    public static <T> List<T> free(Map<T, Connection> open) {
+        Map<State, List<T>> byState = open.entrySet().stream().collect(
+            Collectors.groupingBy(one -> stateOf(one.getValue()), Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
+        return byState.getOrDefault(State.IDLE, byState.getOrDefault(State.HAS_READ, List.of()));
+    }
+
+    private static State stateOf(Connection connection) {
         try {
-            return resource instanceof Connection connection && !connection.isClosed()
-                && (connection.isReadOnly() || hasUnfinishedWork(connection));
-        } catch (SQLException isBroken) {
+            if (connection.isReadOnly()) {
+                return State.NOT_FREE;
+            }
+            if (!isInTransaction(connection)) {
+                return State.IDLE;
+            }
+            // with autocommit, the application has begun the transaction in SQL
+            return connection.getAutoCommit() || finds(connection, MUST_GO_ON) ? State.NOT_FREE : State.HAS_READ;
+        } catch (SQLException isClosedOrHasFailed) {
+            return State.NOT_FREE;
+        }
+    }
+
+    /** JDBC has no method for this, but it forbids setting the read-only mode during a transaction. */
+    private static boolean isInTransaction(Connection writable) throws SQLException {
+        try {
+            writable.setReadOnly(false);
             return false;
+        } catch (SQLException e) {
+            if (ACTIVE_TRANSACTION.equals(e.getSQLState())) {
+                return true;
+            }
+            throw e;
         }
     }
 
     /** Whether its transaction has written or locked rows, or has an open cursor. One that has failed counts too. */
     public static boolean hasUnfinishedWork(Connection connection) {
         try {
-            if (connection.getAutoCommit()) {
-                return false;
-            }
-            try (Statement statement = connection.createStatement(); ResultSet row = statement.executeQuery(HAS_WORK)) {
-                return row.next() && row.getBoolean(1);
-            }
+            return !connection.getAutoCommit() && finds(connection, HAS_WORK);
         } catch (SQLException hasFailed) {
             return true;
+        }
+    }
+
+    private static boolean finds(Connection connection, String query) throws SQLException {
+        try (Statement statement = connection.createStatement(); ResultSet row = statement.executeQuery(query)) {
+            return row.next() && row.getBoolean(1);
         }
     }
 }

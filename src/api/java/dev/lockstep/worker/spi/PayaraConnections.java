@@ -1,10 +1,13 @@
 package dev.lockstep.worker.spi;
 
 import dev.lockstep.internal.OpenConnectionRepository;
+import java.sql.Connection;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -51,8 +54,7 @@ final class PayaraConnections extends AbstractList<Object> {
 
     @Override
     public Iterator<Object> iterator() {
-        Iterator<Object> joining = open.stream().filter(one -> isOwn(one) && (api.isEnlisted(one) || !hasOtherWork(one))).toList()
-            .iterator();
+        Iterator<Object> joining = joining().iterator();
         return new Iterator<>() {
             private @Nullable Object last;
 
@@ -74,11 +76,15 @@ final class PayaraConnections extends AbstractList<Object> {
         };
     }
 
-    private boolean isOwn(Object one) {
-        return PayaraApi.call(api.holder, one) == component;
-    }
-
-    private boolean hasOtherWork(Object one) {
-        return OpenConnectionRepository.hasOtherWork(PayaraApi.call(api.ofApplication, one));
+    private List<Object> joining() {
+        List<Object> own = open.stream().filter(one -> PayaraApi.call(api.holder, one) == component).toList();
+        Map<Object, Connection> outside = new LinkedHashMap<>();
+        for (Object one : own) {
+            if (!api.isEnlisted(one) && PayaraApi.call(api.ofApplication, one) instanceof Connection connection) {
+                outside.put(one, connection);
+            }
+        }
+        List<Object> free = OpenConnectionRepository.free(outside);
+        return own.stream().filter(one -> !outside.containsKey(one) || free.contains(one)).toList();
     }
 }

@@ -7,16 +7,15 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.postgresql.core.BaseConnection;
-import org.postgresql.core.TransactionState;
 
 /**
  * Chooses the open connections that {@code UserTransaction.begin()} takes in on WildFly. The server would take each that the caller has
@@ -93,26 +92,21 @@ final class EarlyConnections {
     }
 
     private static List<Object> joining(Collection<?> records) throws ReflectiveOperationException {
-        List<Object> joining = new ArrayList<>();
+        Map<Object, Connection> open = new LinkedHashMap<>();
         for (Object one : records) {
-            Connection connection = (Connection) get(one, "getConnection");
-            if (!(Boolean) get(get(one, "getConnectionListener"), "isEnlisted") && isFree(connection)) {
-                joining.add(one);
+            if (!(Boolean) get(get(one, "getConnectionListener"), "isEnlisted")) {
+                writableDriver((Connection) get(one, "getConnection")).ifPresent(driver -> open.put(one, driver));
             }
         }
-        return joining;
+        return OpenConnectionRepository.free(open);
     }
 
-    /** False if it is closed, only reads, or is in the middle of a transaction that the application commits itself. */
-    private static boolean isFree(Connection connection) {
+    /** Only the pool's handle knows that it is closed or read-only. */
+    private static Optional<Connection> writableDriver(Connection handle) {
         try {
-            if (connection.isClosed() || connection.isReadOnly()) {
-                return false;
-            }
-            BaseConnection driver = DriverConnection.of(connection);
-            return driver.getTransactionState() == TransactionState.IDLE || !OpenConnectionRepository.hasUnfinishedWork(driver);
+            return handle.isClosed() || handle.isReadOnly() ? Optional.empty() : Optional.of(DriverConnection.of(handle));
         } catch (SQLException isDestroyed) {
-            return false;
+            return Optional.empty();
         }
     }
 

@@ -45,13 +45,25 @@ interface ProgramCases {
             .flatMap(text -> Stream.of(Program.of(Entry.SERVLET, text), Program.of(Entry.REGULAR_HANDLER, text))).toList());
     }
 
-    /** For a servlet on Payara, the server alone decides that. */
+    /** For a servlet on Payara, the server alone chooses the connections. */
+    private static Stream<Program> whereLockstepChooses(String text) {
+        return (ProgramsArchive.ON_PAYARA ? Stream.of(Entry.REGULAR_HANDLER) : Stream.of(Entry.SERVLET, Entry.REGULAR_HANDLER))
+            .map(entry -> Program.of(entry, text));
+    }
+
     @Test
     default void aConnectionThatHasOtherWorkStaysOutside() {
-        List<Entry> entries = ProgramsArchive.ON_PAYARA ? List.of(Entry.REGULAR_HANDLER) : List.of(Entry.SERVLET, Entry.REGULAR_HANDLER);
-        application().assertObey(Stream.of("read_only_connection", "cursor", "own_transaction", "closed_by_ejb")
+        application().assertObey(Stream.of("read_only_connection", "cursor", "own_transaction", "begin_in_sql", "advisory_lock", "snapshot",
+                "local_role", "closed_by_ejb")
             .flatMap(other -> Stream.of("", "throw").map((other + " { user_transaction { twins { jdbc apply } %s } }")::formatted))
-            .flatMap(text -> entries.stream().map(entry -> Program.of(entry, text))).toList());
+            .flatMap(ProgramCases::whereLockstepChooses).toList());
+    }
+
+    @Test
+    default void aWriterJoinsInsteadOfAReaderThatHasFetchedItsLastRows() {
+        application().assertObey(Stream.of("", "throw")
+            .map("last_fetch { connection { user_transaction { twins { held apply } %s } } }"::formatted)
+            .flatMap(ProgramCases::whereLockstepChooses).toList());
     }
 
     @Test

@@ -98,12 +98,15 @@ final class Interpreter {
             }
             case READ_ONLY_CONNECTION -> connections.besideReader(() -> run(body, current, held));
             case CURSOR -> connections.besideCursor(() -> run(body, current, held));
-            case OWN_TRANSACTION -> connections.inOwnTransaction(own -> {
-                String id = books.write(current);
-                write(Word.HELD, id, current, own);
-                write(Word.APPLY, id, current, own);
-                runQuietly(body, current, held);
-            });
+            case OWN_TRANSACTION -> connections.inOwnTransaction(own -> writeAndRun(own, body, current, held));
+            case BEGIN_IN_SQL -> connections.inTransactionOfSql(own -> writeAndRun(own, body, current, held));
+            case ADVISORY_LOCK -> connections.keeping("select pg_advisory_xact_lock(pg_backend_pid())",
+                "exists (select from pg_locks where locktype = 'advisory' and pid = pg_backend_pid())", () -> run(body, current, held));
+            case SNAPSHOT -> connections.keeping("set transaction isolation level repeatable read",
+                "current_setting('transaction_isolation') = 'repeatable read'", () -> run(body, current, held));
+            case LOCAL_ROLE -> connections.keeping("set local role pg_monitor", "current_user = 'pg_monitor'",
+                () -> run(body, current, held));
+            case LAST_FETCH -> connections.withoutAutocommit(reader -> run(body, current, held));
             case MANUAL_CONNECTION -> connections.withoutAutocommit(manual -> run(body, current, manual));
             case CLOSED_BY_EJB -> connections.afterClosingElsewhere(() -> run(body, current, held));
             case TRY -> runQuietly(body, current, held);
@@ -182,6 +185,13 @@ final class Interpreter {
         } catch (Planned planned) {
             // the program goes on
         }
+    }
+
+    private void writeAndRun(Connection own, List<Statement> body, Transaction current, Connection held) throws Exception {
+        String id = books.write(current);
+        write(Word.HELD, id, current, own);
+        write(Word.APPLY, id, current, own);
+        runQuietly(body, current, held);
     }
 
     private void write(Word word, String id, Transaction transaction, Connection held) throws Exception {

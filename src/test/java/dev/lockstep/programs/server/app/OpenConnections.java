@@ -50,12 +50,31 @@ final class OpenConnections {
         });
     }
 
+    void inTransactionOfSql(Use use) throws Exception {
+        try (Connection own = container.database.getConnection()) {
+            execute(own, "begin");
+            try {
+                use.with(own);
+            } finally {
+                execute(own, "commit");
+            }
+        }
+    }
+
+    /** Begins a transaction with the statement, and fails unless the condition holds in it after the body. */
+    void keeping(String statement, String condition, Runnable body) throws Exception {
+        withoutAutocommit(own -> {
+            own.rollback();
+            execute(own, statement);
+            body.run();
+            execute(own, "select 1 / (" + condition + ")::int");
+        });
+    }
+
     void withoutAutocommit(Use use) throws Exception {
         try (Connection manual = container.database.getConnection()) {
             manual.setAutoCommit(false);
-            try (PreparedStatement query = manual.prepareStatement("select 1")) {
-                query.execute();
-            }
+            execute(manual, "select 1");
             try {
                 use.with(manual);
             } finally {
@@ -89,6 +108,12 @@ final class OpenConnections {
         } finally {
             isDone.complete(null);
             other.join();
+        }
+    }
+
+    private static void execute(Connection connection, String sql) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            statement.execute();
         }
     }
 

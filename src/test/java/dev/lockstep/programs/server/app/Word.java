@@ -24,11 +24,16 @@ public enum Word {
     ECLIPSELINK_LISTENER("eclipseLink.persist(withPostPersist(() -> {", "}));"),
 
     CONNECTION("try (Connection held = dataSource.getConnection()) {", "}"),
-    /** The body does not use these three connections. */
+    /** The body does not use the connection of this word, or of the next seven. */
     READ_ONLY_CONNECTION("try (Connection reader = readOnly(dataSource)) {", "}"),
     CURSOR("try (ResultSet streamed = firstRow(dataSource)) {", "streamed.next(); }"),
     OWN_TRANSACTION("try (Connection own = withoutAutocommit(dataSource)) { insert(own); apply(push);", "own.commit(); }"),
-    /** Has no autocommit, as in DayTrader, and has read a row. */
+    LAST_FETCH("try (ResultSet streamed = lastRow(dataSource)) {", "}"),
+    BEGIN_IN_SQL("try (Connection own = dataSource.getConnection()) { sql(own, BEGIN); insert(own); apply(push);", "sql(own, COMMIT); }"),
+    ADVISORY_LOCK("try (Connection mutex = withoutAutocommit(dataSource)) { lockUntilCommit(mutex);", "requireLock(mutex); }"),
+    SNAPSHOT("try (Connection reader = withoutAutocommit(dataSource)) { readRepeatably(reader);", "requireSnapshot(reader); }"),
+    LOCAL_ROLE("try (Connection reader = withoutAutocommit(dataSource)) { setLocalRole(reader);", "requireRole(reader); }"),
+    /** Has no autocommit, and has read a row. */
     MANUAL_CONNECTION("try (Connection held = withoutAutocommit(dataSource)) { select(held);", "}"),
     /** Another request has the connection meanwhile, and rolls back. */
     CLOSED_BY_EJB("ejb.close(dataSource.getConnection()); whileAnotherRequestHasIt(() -> {", "});"),
