@@ -28,6 +28,14 @@ enum ConnectionState {
         }
     }
 
+    static boolean isIdle(Connection connection) {
+        try {
+            return of(connection) == IDLE;
+        } catch (SQLException hasFailed) {
+            return false;
+        }
+    }
+
     static boolean isAborted(Connection connection) {
         try {
             return of(connection) == ABORTED;

@@ -1,10 +1,15 @@
 package dev.lockstep.spring;
 
 import java.lang.reflect.Method;
-import java.util.Collections;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.temporal.ChronoUnit;
+import java.time.temporal.Temporal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -32,7 +37,7 @@ final class HibernateChanges {
 
     /** Whether it has dirty attributes, and each of them is unchanged, or has been stored by another transaction. */
     private static boolean onlySeemsDirty(Object session) {
-        if (Boolean.TRUE.equals(call(get(session, "getActionQueue"), "areInsertionsOrDeletionsQueued"))) {
+        if (hasDirtyCollection(session) || Boolean.TRUE.equals(call(get(session, "getActionQueue"), "areInsertionsOrDeletionsQueued"))) {
             return false;
         }
         boolean hasSuchAttribute = false;
@@ -47,15 +52,34 @@ final class HibernateChanges {
             List<Integer> dirty = indexes(call(persister, "findDirty", values, snapshot, entity.getKey(), session));
             List<Integer> changed = dirty.stream().filter(one -> hasChanged(session, types[one], values[one], snapshot[one])).toList();
             if (!changed.isEmpty()) {
-                Object row = call(persister, "getDatabaseSnapshot", get(entity.getValue(), "getId"), session);
-                if (row == null || !Collections.disjoint(changed, indexes(call(persister, "findModified", row, values, entity.getKey(),
-                        session)))) {
+                Object[] row = (Object[]) call(persister, "getDatabaseSnapshot", get(entity.getValue(), "getId"), session);
+                if (row == null || changed.stream().anyMatch(one -> !isStored(session, types[one], values[one], row[one]))) {
                     return false;
                 }
             }
             hasSuchAttribute |= !dirty.isEmpty();
         }
         return hasSuchAttribute;
+    }
+
+    private static boolean hasDirtyCollection(Object session) {
+        List<Object> collections = new ArrayList<>();
+        BiConsumer<Object, Object> add = (collection, entry) -> collections.add(collection);
+        call(get(session, "getPersistenceContext"), "forEachCollectionEntry", add, true);
+        return collections.stream().anyMatch(collection -> Boolean.TRUE.equals(call(collection, "isDirty")));
+    }
+
+    /** A column rounds times and decimals, and has only the id of another entity. Hibernate does not read embedded values back. */
+    private static boolean isStored(Object session, Object type, @Nullable Object value, @Nullable Object column) {
+        if (value instanceof Temporal time && time.isSupported(ChronoUnit.MILLIS) && column instanceof Temporal rounded) {
+            return ChronoUnit.MILLIS.between(rounded, time) == 0;
+        }
+        if (value instanceof BigDecimal decimal && column instanceof BigDecimal rounded) {
+            return decimal.setScale(rounded.scale(), RoundingMode.HALF_UP).compareTo(rounded) == 0;
+        }
+        return Boolean.TRUE.equals(call(type, "isEntityType"))
+            ? Boolean.FALSE.equals(call(type, "isModified", column, value, new boolean[] {true}, session))
+            : !hasChanged(session, type, value, column);
     }
 
     private static List<Integer> indexes(@Nullable Object found) {

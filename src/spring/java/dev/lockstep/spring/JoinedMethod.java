@@ -73,7 +73,8 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
 
     /** A method has failed: this one, or one that it has called. That counts only if there is something to undo. */
     void noteFailure() {
-        isRollbackOnly = hasPushed || OpenConnectionRepository.hasUnfinishedWork(holder.getConnection());
+        Connection connection = holder.getConnection();
+        isRollbackOnly = hasPushed || (!ConnectionState.isIdle(connection) && OpenConnectionRepository.hasUnfinishedWork(connection));
     }
 
     void forgetFailure() {
@@ -142,7 +143,7 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
             throw new InvalidDataAccessApiUsageException("the method was rolled back: a statement or a @Transactional method has failed,"
                 + " and its exception was caught. Rethrow it, or use REQUIRES_NEW for the part that may fail");
         }
-        if (JpaSession.hasLostChanges(database)) {
+        if (!hasAutocommitted && JpaSession.hasLostChanges(database)) {
             throw new InvalidDataAccessApiUsageException("the method was rolled back: it has joined a finished transaction, which cannot"
                 + " write the JPA changes that it or an event listener has made." + REMEDY);
         }
@@ -163,6 +164,13 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
             throw refusal;
         }
         commit();
+        if (hasPushed && hasAutocommitted) {
+            LatePushes.warnOfLostEntities(database);
+            if (isRollbackOnly) {
+                LOG.warn("A method that an event listener calls has caught the failure of a @Transactional method. Nothing is rolled back,"
+                    + " because its first SQL ran with autocommit." + REMEDY);
+            }
+        }
     }
 
     /** One that was first used in an {@code afterCommit} callback gets only this call. */

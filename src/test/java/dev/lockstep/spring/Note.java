@@ -1,10 +1,18 @@
 package dev.lockstep.spring;
 
 import jakarta.persistence.AttributeConverter;
+import jakarta.persistence.CollectionTable;
 import jakarta.persistence.Convert;
+import jakarta.persistence.ElementCollection;
+import jakarta.persistence.Embeddable;
 import jakarta.persistence.Entity;
 import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.Id;
+import jakarta.persistence.JoinColumn;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.UUID;
 import org.hibernate.annotations.JdbcTypeCode;
 import org.hibernate.type.SqlTypes;
@@ -20,6 +28,17 @@ class Note {
     Text text = new Text();
     @JdbcTypeCode(SqlTypes.JSON)
     Settings settings = new Settings();
+    Instant paidAt;
+    BigDecimal total;
+    Address address = new Address();
+    @ElementCollection
+    @CollectionTable(name = "spring_note_tag", joinColumns = @JoinColumn(name = "note"))
+    Set<String> tags = new HashSet<>();
+
+    @Embeddable
+    static class Address {
+        String city = "Oslo";
+    }
 
     static class Settings {
         public String theme = "dark";

@@ -15,10 +15,15 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Synchronization;
+import java.math.BigDecimal;
 import java.sql.Connection;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import org.hibernate.Session;
 import org.junit.jupiter.api.function.Executable;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -58,7 +63,8 @@ class SpringJoinedIT extends OnSharedServer {
         check(withPool(true).start(Events.class, Service.class), this::aFailureUndoesTheMethod, this::aSuccessCommitsTheMethod,
             this::theListenersSqlIsKept, this::aLostListenersSqlIsReported, this::aCaughtFailureIsReported, this::aCaughtRefusalCostsNoRow,
             this::anEarlierRollbackDoesNotCount, this::aBoundConnectionIsNoTransaction, this::aFailureBeforeTheCommitStoresNothing,
-            this::aCaughtFailureThatHasOnlyReadCostsNothing, this::aCaughtFailureThatHasWrittenIsReported);
+            this::aCaughtFailureThatHasOnlyReadCostsNothing, this::aCaughtFailureThatHasWrittenIsReported,
+            this::aFailureWithoutSqlBeginsNoTransaction);
     }
 
     @SpringTest
@@ -75,17 +81,21 @@ class SpringJoinedIT extends OnSharedServer {
             this::anEarlierRollbackDoesNotCount, this::aMethodIsRefusedAfterAReadOnlyTransaction, this::aCallbackIsRefusedWithAutocommit,
             this::aFailureBeforeTheCommitStoresNothing, this::anAttributeWithoutEqualsIsNoChange,
             this::aLaterTransactionDoesNotWriteARefusedEntity, this::aFailureThatIsStoredAlreadyCostsNoMessage,
-            this::aCaughtFailureAfterThePushCostsNoMessage);
+            this::aCaughtFailureAfterThePushCostsNoMessage, this::anAutocommittedRowKeepsItsMessageBesideAnEntity);
     }
 
     @SpringTest
     void withJpaWithoutAutocommit() {
         check(startWithJpa(new Application(), false), this::aListenerOfHibernateMayPushAfterTheCommit,
-            this::aChangeThatAnotherTransactionHasStoredIsNotLost, this::aCaughtFailureThatHasOnlyReadCostsNothing);
+            this::aChangeThatAnotherTransactionHasStoredIsNotLost, this::aCaughtFailureThatHasOnlyReadCostsNothing,
+            this::aChangedCollectionOrEmbeddedValueIsRefused);
     }
 
     private static ConfigurableApplicationContext startWithJpa(Application application, boolean autoCommit) {
-        TestDatabase.ofTestServer().execute("create table if not exists spring_note (id uuid, name text, text text, settings jsonb)");
+        TestDatabase.ofTestServer().execute("""
+            create table if not exists spring_note (id uuid, name text, text text, settings jsonb, paid_at timestamptz, total numeric(9, 2),
+                city text);
+            create table if not exists spring_note_tag (note uuid, tags text)""");
         return application.withJpa().with("spring.datasource.hikari.auto-commit", autoCommit)
             .start(Events.class, Service.class, Entities.class);
     }
@@ -260,6 +270,7 @@ class SpringJoinedIT extends OnSharedServer {
             push("job");
             assertThrows(IllegalStateException.class, () -> inMethod(SpringJoinedIT::fail));
         })));
+        assertWarnings(1, "Nothing is rolled back");
         assertStored(List.of("order"), List.of("job"));
     }
 
@@ -305,22 +316,67 @@ class SpringJoinedIT extends OnSharedServer {
     }
 
     private void aChangeThatAnotherTransactionHasStoredIsNotLost() {
-        EntityManager entities = context.getBean(Entities.class).entities;
-        TransactionTemplate own = new TransactionTemplate(context.getBean(JpaTransactionManager.class));
-        own.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-        Note note = new Note();
-        inMethod(() -> {
-            entities.persist(note);
-            context.publishEvent(new Later(() -> {
-                note.name = "confirmed";
-                own.executeWithoutResult(status -> entities.merge(note));
-                inMethod(() -> push("stored"));
-                note.name = "shipped";
-                inMethod(() -> push("lost"));
-            }));
+        storeAndChangeAgain((note, n) -> note.name = "step " + n);
+        storeAndChangeAgain((note, n) -> note.paidAt = Instant.ofEpochSecond(n, 123_456_789));
+        storeAndChangeAgain((note, n) -> note.total = new BigDecimal(n + ".785"));
+        storeAndChangeAgain((note, n) -> note.text.content = "text " + n);
+        assertStored(List.of(), Collections.nCopies(4, "stored"));
+    }
+
+    private void storeAndChangeAgain(ObjIntConsumer<Note> change) {
+        afterPersisting(note -> {
+            change.accept(note, 1);
+            inOwnTransaction(() -> context.getBean(Entities.class).entities.merge(note));
+            inMethod(() -> push("stored"));
+            change.accept(note, 2);
+            inMethod(() -> push("lost"));
         });
         assertSays("REQUIRES_NEW", context.getBean(Events.class).failures.poll());
-        assertStored(List.of(), List.of("stored"));
+    }
+
+    private void aChangedCollectionOrEmbeddedValueIsRefused() {
+        for (Consumer<Note> change : List.<Consumer<Note>>of(note -> note.tags.add("paid"), note -> note.address.city = "Rome")) {
+            afterPersisting(note -> inMethod(() -> {
+                change.accept(note);
+                push("job");
+            }));
+            assertSays("REQUIRES_NEW", context.getBean(Events.class).failures.poll());
+        }
+        assertStored(List.of(), List.of());
+    }
+
+    private void anAutocommittedRowKeepsItsMessageBesideAnEntity() {
+        assertNull(inListener(() -> inMethod(() -> {
+            insert("audit");
+            persist("order");
+            push("job");
+        })));
+        assertWarnings(1, "JPA changes");
+        assertStored(List.of("audit"), List.of("job"));
+    }
+
+    /** A statement there would take a snapshot, under which a later update of the method could conflict. */
+    private void aFailureWithoutSqlBeginsNoTransaction() {
+        List<ConnectionState> states = new ArrayList<>();
+        assertNull(inListener(() -> {
+            assertThrows(IllegalStateException.class, () -> inMethod(SpringJoinedIT::fail));
+            states.add(context.getBean(JdbcTemplate.class).execute((Connection own) -> ConnectionState.of(own)));
+        }));
+        assertEquals(List.of(ConnectionState.IDLE), states);
+    }
+
+    private void afterPersisting(Consumer<Note> listener) {
+        Note note = new Note();
+        inMethod(() -> {
+            context.getBean(Entities.class).entities.persist(note);
+            context.publishEvent(new Later(() -> listener.accept(note)));
+        });
+    }
+
+    private void inOwnTransaction(Runnable work) {
+        TransactionTemplate own = new TransactionTemplate(context.getBean(JpaTransactionManager.class));
+        own.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        own.executeWithoutResult(status -> work.run());
     }
 
     private void aRowFollowsThePushOfAnotherManager() {
