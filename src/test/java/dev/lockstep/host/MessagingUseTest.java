@@ -79,6 +79,7 @@ class MessagingUseTest {
         assertFalse(needsTheServer(Defining.class, ConnectionFactory.class, JmsFactory.class));
         assertTrue(needsTheServer(Injecting.class, Adding.class));
         assertFalse(needsTheServer(Injecting.class, Adding.class, ConnectionFactory.class, JmsFactory.class));
+        assertTrue(needsTheServer(Referring.class, Adding.class, ConnectionFactory.class, JmsFactory.class));
     }
 
     @Test

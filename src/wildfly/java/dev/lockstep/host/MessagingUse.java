@@ -28,18 +28,22 @@ record MessagingUse(IndexView classes, IndexView ownClasses, List<String> descri
         Pattern.compile("-type>\\s*jakarta\\.jms\\.|<(\\w+:)?(jms-destination|jms-connection-factory|messaging-deployment)[\\s>]");
 
     boolean needsTheServer() {
-        return hasBeans() || !hasOwnContext()
-            && (describes(RESOURCE) || injectsResources() || !hasClient() && (definesResources() || callsTheApi()));
+        return hasBeans() || !producesContext() && (describes(RESOURCE) || injectsResources() || injectsServersContext()
+            || !hasClient() && (definesResources() || callsTheApi()));
     }
 
     private boolean hasBeans() {
         return annotated("jakarta.ejb.MessageDriven").findAny().isPresent() || describes(BEAN);
     }
 
-    /** What a CDI extension adds cannot be read from its class. */
-    private boolean hasOwnContext() {
-        return annotated("jakarta.enterprise.inject.Produces").anyMatch(this::isDefaultContext)
-            || hasClient() && !classes.getAllKnownImplementors("jakarta.enterprise.inject.spi.Extension").isEmpty();
+    private boolean producesContext() {
+        return annotated("jakarta.enterprise.inject.Produces").anyMatch(this::isDefaultContext);
+    }
+
+    /** A CDI extension may add a context of the application's own client, which cannot be read from its class. */
+    private boolean injectsServersContext() {
+        return injectionPoints("jakarta.inject.Inject").anyMatch(this::isDefaultContext)
+            && (!hasClient() || classes.getAllKnownImplementors("jakarta.enterprise.inject.spi.Extension").isEmpty());
     }
 
     private boolean definesResources() {
@@ -48,8 +52,7 @@ record MessagingUse(IndexView classes, IndexView ownClasses, List<String> descri
     }
 
     private boolean injectsResources() {
-        return injectionPoints("jakarta.inject.Inject").anyMatch(this::isDefaultContext)
-            || injectionPoints("jakarta.annotation.Resource").anyMatch(point -> typeOf(point).startsWith(API));
+        return injectionPoints("jakarta.annotation.Resource").anyMatch(point -> typeOf(point).startsWith(API));
     }
 
     /** Code that only handles messages or exceptions needs no more than the API. */
