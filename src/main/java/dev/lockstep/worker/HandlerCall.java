@@ -152,7 +152,7 @@ final class HandlerCall {
         } catch (Throwable thrown) {
             return context.refusal().orElseGet(() -> dispositionOf(thrown));
         } finally {
-            application.mdc().copy().forEach(mdc::putIfAbsent);
+            keepMdc.run();
             mdcOfHandler = mdc;
             context.close();
             services.metrics().end(state);
