@@ -1,12 +1,16 @@
 package dev.lockstep.internal;
 
+import java.lang.reflect.UndeclaredThrowableException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Asks what an application has done so far on a connection that it holds. */
@@ -50,7 +54,7 @@ public final class OpenConnectionRepository {
             }
             // with autocommit, the application has begun the transaction in SQL
             return connection.getAutoCommit() || finds(connection, MUST_GO_ON) ? State.NOT_FREE : State.HAS_READ;
-        } catch (SQLException isClosedOrHasFailed) {
+        } catch (SQLException | UndeclaredThrowableException isClosedOrHasFailed) {
             return State.NOT_FREE;
         }
     }
@@ -60,11 +64,30 @@ public final class OpenConnectionRepository {
         try {
             writable.setReadOnly(false);
             return false;
-        } catch (SQLException e) {
-            if (ACTIVE_TRANSACTION.equals(e.getSQLState())) {
+        } catch (SQLException | UndeclaredThrowableException e) {
+            // Payara's proxy wraps the driver's exception
+            if (Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+                    .anyMatch(cause -> cause instanceof SQLException refusal && ACTIVE_TRANSACTION.equals(refusal.getSQLState()))) {
                 return true;
             }
             throw e;
+        }
+    }
+
+    /** Returns an action that turns autocommit off again. Empty if it is on now. */
+    public static Optional<Runnable> restorerOfManualCommit(Connection connection) {
+        try {
+            return connection.getAutoCommit() ? Optional.empty() : Optional.of(() -> turnAutocommitOff(connection));
+        } catch (SQLException isBroken) {
+            return Optional.empty();
+        }
+    }
+
+    private static void turnAutocommitOff(Connection connection) {
+        try {
+            connection.setAutoCommit(false);
+        } catch (SQLException e) {
+            System.getLogger(OpenConnectionRepository.class.getName()).log(System.Logger.Level.DEBUG, "the connection is closed", e);
         }
     }
 

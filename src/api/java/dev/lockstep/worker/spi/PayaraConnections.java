@@ -1,6 +1,7 @@
 package dev.lockstep.worker.spi;
 
 import dev.lockstep.internal.OpenConnectionRepository;
+import jakarta.transaction.Status;
 import java.sql.Connection;
 import java.util.AbstractList;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -85,6 +87,15 @@ final class PayaraConnections extends AbstractList<Object> {
             }
         }
         List<Object> free = OpenConnectionRepository.free(outside);
+        if (api.registry.getTransactionStatus() == Status.STATUS_ACTIVE) {
+            free.forEach(one -> keepCommitMode(Objects.requireNonNull(outside.get(one))));
+        }
         return own.stream().filter(one -> !outside.containsKey(one) || free.contains(one)).toList();
+    }
+
+    /** Payara turns autocommit on at the end of a transaction. The application's own {@code commit()} would then throw. */
+    private void keepCommitMode(Connection connection) {
+        OpenConnectionRepository.restorerOfManualCommit(connection).ifPresent(
+            restore -> api.registry.registerInterposedSynchronization(new TransactionCallbacks(() -> { }, restore)));
     }
 }

@@ -7,7 +7,6 @@ import dev.lockstep.worker.spi.PayaraApi.Property;
 import jakarta.transaction.InvalidTransactionException;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
-import jakarta.transaction.Synchronization;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import java.util.ArrayList;
@@ -193,24 +192,12 @@ final class PayaraInvocation {
     /** Both run before the callbacks that are registered later. Before the commit the interposed ones come last, and after it first. */
     private void aroundCommit(Transaction transaction, Runnable before, Runnable after) {
         try {
-            transaction.registerSynchronization(new Callbacks(before, () -> { }));
-            api.registry.registerInterposedSynchronization(new Callbacks(() -> { }, after));
+            transaction.registerSynchronization(new TransactionCallbacks(before, () -> { }));
+            api.registry.registerInterposedSynchronization(new TransactionCallbacks(() -> { }, after));
         } catch (RollbackException e) {
             System.getLogger(PayaraInvocation.class.getName()).log(System.Logger.Level.DEBUG, "the transaction can only roll back", e);
         } catch (SystemException e) {
             throw new IllegalStateException(e);
-        }
-    }
-
-    private record Callbacks(Runnable before, Runnable after) implements Synchronization {
-        @Override
-        public void beforeCompletion() {
-            before.run();
-        }
-
-        @Override
-        public void afterCompletion(int status) {
-            after.run();
         }
     }
 

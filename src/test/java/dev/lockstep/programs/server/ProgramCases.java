@@ -67,6 +67,12 @@ interface ProgramCases {
     }
 
     @Test
+    default void aReaderThatHasJoinedCanStillCommit() {
+        application().assertObey(Stream.of("", "throw").map("last_fetch { user_transaction { twins { jdbc apply } %s } }"::formatted)
+            .flatMap(ProgramCases::whereLockstepChooses).toList());
+    }
+
+    @Test
     default void theOpenConnectionOfASuspendedTransactionStaysInIt() {
         application().assertObey(Stream.of("apply", "apply_at_commit", "jms").flatMap(message -> Stream.of(
             "required { connection { twins { held apply } not_supported { user_transaction { twins { jdbc %s } } } } throw }",

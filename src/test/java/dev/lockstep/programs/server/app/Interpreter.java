@@ -106,7 +106,7 @@ final class Interpreter {
                 "current_setting('transaction_isolation') = 'repeatable read'", () -> run(body, current, held));
             case LOCAL_ROLE -> connections.keeping("set local role pg_monitor", "current_user = 'pg_monitor'",
                 () -> run(body, current, held));
-            case LAST_FETCH -> connections.withoutAutocommit(reader -> run(body, current, held));
+            case LAST_FETCH -> connections.inOwnTransaction(reader -> run(body, current, held));
             case MANUAL_CONNECTION -> connections.withoutAutocommit(manual -> run(body, current, manual));
             case CLOSED_BY_EJB -> connections.afterClosingElsewhere(() -> run(body, current, held));
             case TRY -> runQuietly(body, current, held);

@@ -28,7 +28,7 @@ public enum Word {
     READ_ONLY_CONNECTION("try (Connection reader = readOnly(dataSource)) {", "}"),
     CURSOR("try (ResultSet streamed = firstRow(dataSource)) {", "streamed.next(); }"),
     OWN_TRANSACTION("try (Connection own = withoutAutocommit(dataSource)) { insert(own); apply(push);", "own.commit(); }"),
-    LAST_FETCH("try (ResultSet streamed = lastRow(dataSource)) {", "}"),
+    LAST_FETCH("try (ResultSet streamed = lastRow(dataSource)) {", "reader.commit(); }"),
     BEGIN_IN_SQL("try (Connection own = dataSource.getConnection()) { sql(own, BEGIN); insert(own); apply(push);", "sql(own, COMMIT); }"),
     ADVISORY_LOCK("try (Connection mutex = withoutAutocommit(dataSource)) { lockUntilCommit(mutex);", "requireLock(mutex); }"),
     SNAPSHOT("try (Connection reader = withoutAutocommit(dataSource)) { readRepeatably(reader);", "requireSnapshot(reader); }"),
