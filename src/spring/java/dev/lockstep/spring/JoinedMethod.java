@@ -143,7 +143,7 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
             throw new InvalidDataAccessApiUsageException("the method was rolled back: a statement or a @Transactional method has failed,"
                 + " and its exception was caught. Rethrow it, or use REQUIRES_NEW for the part that may fail");
         }
-        if (!hasAutocommitted && JpaSession.hasLostChanges(database)) {
+        if (JpaSession.hasLostChanges(database)) {
             throw new InvalidDataAccessApiUsageException("the method was rolled back: it has joined a finished transaction, which cannot"
                 + " write the JPA changes that it or an event listener has made." + REMEDY);
         }
@@ -164,12 +164,9 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
             throw refusal;
         }
         commit();
-        if (hasPushed && hasAutocommitted) {
-            LatePushes.warnOfLostEntities(database);
-            if (isRollbackOnly) {
-                LOG.warn("A method that an event listener calls has caught the failure of a @Transactional method. Nothing is rolled back,"
-                    + " because its first SQL ran with autocommit." + REMEDY);
-            }
+        if (hasPushed && isRollbackOnly) {
+            LOG.warn("A method that an event listener calls has caught the failure of a @Transactional method. Nothing is rolled back,"
+                + " because its first SQL ran with autocommit." + REMEDY);
         }
     }
 

@@ -81,7 +81,7 @@ class SpringJoinedIT extends OnSharedServer {
             this::anEarlierRollbackDoesNotCount, this::aMethodIsRefusedAfterAReadOnlyTransaction, this::aCallbackIsRefusedWithAutocommit,
             this::aFailureBeforeTheCommitStoresNothing, this::anAttributeWithoutEqualsIsNoChange,
             this::aLaterTransactionDoesNotWriteARefusedEntity, this::aFailureThatIsStoredAlreadyCostsNoMessage,
-            this::aCaughtFailureAfterThePushCostsNoMessage, this::anAutocommittedRowKeepsItsMessageBesideAnEntity);
+            this::aCaughtFailureAfterThePushCostsNoMessage);
     }
 
     @SpringTest
@@ -343,16 +343,6 @@ class SpringJoinedIT extends OnSharedServer {
             assertSays("REQUIRES_NEW", context.getBean(Events.class).failures.poll());
         }
         assertStored(List.of(), List.of());
-    }
-
-    private void anAutocommittedRowKeepsItsMessageBesideAnEntity() {
-        assertNull(inListener(() -> inMethod(() -> {
-            insert("audit");
-            persist("order");
-            push("job");
-        })));
-        assertWarnings(1, "JPA changes");
-        assertStored(List.of("audit"), List.of("job"));
     }
 
     /** A statement there would take a snapshot, under which a later update of the method could conflict. */
