@@ -32,15 +32,19 @@ public final class OpenConnectionRepository {
     private OpenConnectionRepository() {
     }
 
+    public static boolean isJdbc(Object resource) {
+        return resource instanceof Connection;
+    }
+
     /**
      * Chooses the open connections that a new JTA transaction takes in: the idle ones, or else those that have merely read without
      * autocommit. Beside an idle one, such a connection is usually a batch job's reader that has fetched its last rows.
      *
-     * @param open the connections, by the server's record of each
+     * @param open the JDBC connections, by the server's record of each
      */
-    public static <T> List<T> free(Map<T, Connection> open) {
-        Map<State, List<T>> byState = open.entrySet().stream().collect(
-            Collectors.groupingBy(one -> stateOf(one.getValue()), Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
+    public static <T> List<T> free(Map<T, ?> open) {
+        Map<State, List<T>> byState = open.entrySet().stream().collect(Collectors.groupingBy(
+            one -> stateOf((Connection) one.getValue()), Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
         return byState.getOrDefault(State.IDLE, byState.getOrDefault(State.HAS_READ, List.of()));
     }
 
@@ -74,8 +78,9 @@ public final class OpenConnectionRepository {
         }
     }
 
-    /** Returns an action that turns autocommit off again. Empty if it is on now. */
-    public static Optional<Runnable> restorerOfManualCommit(Connection connection) {
+    /** Returns an action that turns off the autocommit of a JDBC connection again. Empty if it is on now. */
+    public static Optional<Runnable> restorerOfManualCommit(Object resource) {
+        Connection connection = (Connection) resource;
         try {
             return connection.getAutoCommit() ? Optional.empty() : Optional.of(() -> turnAutocommitOff(connection));
         } catch (SQLException isBroken) {

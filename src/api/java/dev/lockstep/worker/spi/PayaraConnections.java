@@ -2,7 +2,6 @@ package dev.lockstep.worker.spi;
 
 import dev.lockstep.internal.OpenConnectionRepository;
 import jakarta.transaction.Status;
-import java.sql.Connection;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -80,9 +79,10 @@ final class PayaraConnections extends AbstractList<Object> {
 
     private List<Object> joining() {
         List<Object> own = open.stream().filter(one -> PayaraApi.call(api.holder, one) == component).toList();
-        Map<Object, Connection> outside = new LinkedHashMap<>();
+        Map<Object, Object> outside = new LinkedHashMap<>();
         for (Object one : own) {
-            if (!api.isEnlisted(one) && PayaraApi.call(api.ofApplication, one) instanceof Connection connection) {
+            Object connection = PayaraApi.call(api.ofApplication, one);
+            if (!api.isEnlisted(one) && connection != null && OpenConnectionRepository.isJdbc(connection)) {
                 outside.put(one, connection);
             }
         }
@@ -94,7 +94,7 @@ final class PayaraConnections extends AbstractList<Object> {
     }
 
     /** Payara turns autocommit on at the end of a transaction. The application's own {@code commit()} would then throw. */
-    private void keepCommitMode(Connection connection) {
+    private void keepCommitMode(Object connection) {
         OpenConnectionRepository.restorerOfManualCommit(connection).ifPresent(
             restore -> api.registry.registerInterposedSynchronization(new TransactionCallbacks(() -> { }, restore)));
     }
