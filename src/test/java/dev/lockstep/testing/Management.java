@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jboss.as.controller.client.ModelControllerClient;
+import org.jboss.as.controller.client.ModelControllerClientConfiguration;
 import org.jboss.dmr.ModelNode;
 import org.jboss.shrinkwrap.api.Archive;
 import org.jboss.shrinkwrap.api.exporter.ZipExporter;
@@ -26,7 +27,9 @@ public final class Management implements AutoCloseable {
 
     /** Connects to another server of this machine. */
     public static Management of(int port) {
-        return new Management(ModelControllerClient.Factory.create(InetAddress.getLoopbackAddress(), port));
+        // on a busy machine, the handshake can take longer than the default of five seconds
+        return new Management(ModelControllerClient.Factory.create(new ModelControllerClientConfiguration.Builder()
+            .setHostName(InetAddress.getLoopbackAddress().getHostAddress()).setPort(port).setConnectionTimeout(60_000).build()));
     }
 
     /** The value that an attribute of the configuration has after its expressions are resolved. */
