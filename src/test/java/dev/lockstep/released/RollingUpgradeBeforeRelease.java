@@ -2,7 +2,6 @@ package dev.lockstep.released;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -72,7 +71,7 @@ class RollingUpgradeBeforeRelease {
             assertTrue(isUpgradeUnderWay());
             bulk.work(firstNew, secondOld);
             bulk.work(secondOld, firstNew);
-            assertFalse(bulk.hasMarks());
+            assertEquals(release.compareTo(Release.V1_7_0) >= 0, bulk.hasMarks(), "marks, which nodes before 1.7.0 cannot read");
 
             secondOld.stop();
             secondNew.start();
