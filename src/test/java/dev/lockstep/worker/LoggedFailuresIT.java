@@ -27,7 +27,7 @@ class LoggedFailuresIT {
     private final ServerProcess server = TokensAndCells.server();
 
     @ParameterizedTest
-    @ValueSource(strings = {"fails-transactional", "fails-regular", "fails-intercepted"})
+    @ValueSource(strings = {"fails-transactional", "fails-regular", "fails-intercepted", "fails-delegating"})
     void theLineOfAFailureHasItsStackAndTheContextOfTheJobsOwnLines(String queue) throws IOException {
         String id = pushAndAwait(queue, 7);
 

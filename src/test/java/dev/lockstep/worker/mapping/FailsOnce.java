@@ -11,6 +11,7 @@ import dev.lockstep.worker.spi.Retry;
 import dev.lockstep.worker.spi.Subscribe;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InterceptorBinding;
@@ -65,6 +66,31 @@ public abstract class FailsOnce implements MessageHandler<Message> {
         @Override
         void noteOrder(Message message) {
             // its interceptor does
+        }
+    }
+
+    @NamesOrder
+    @ApplicationScoped
+    @QueueHandler(queue = "fails-audit", group = "g", concurrency = 1)
+    public static class Audit implements MessageHandler<Message> {
+        @Override
+        public HandlerResult onMessage(Message message, HandlerContext context) {
+            MDC.put("order", "of the audit");
+            return HandlerResult.completed();
+        }
+    }
+
+    /** Calls an intercepted handler before it sets its own context. */
+    @ApplicationScoped
+    @QueueHandler(queue = "fails-delegating", group = "g", subscription = Subscribe.ALL, concurrency = 1, retry = @Retry(delayMillis = 1))
+    public static class Delegating extends FailsOnce {
+        @Inject
+        Audit audit;
+
+        @Override
+        public HandlerResult onMessage(Message message, HandlerContext context) {
+            audit.onMessage(message, context);
+            return super.onMessage(message, context);
         }
     }
 
