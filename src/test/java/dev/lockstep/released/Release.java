@@ -29,7 +29,8 @@ enum Release {
     V1_4_0("1.4.0", "b78bdee"),
     V1_5_0("1.5.0", "36e1f465"),
     V1_6_0("1.6.0", "6e347c51"),
-    V1_7_0("1.7.0", "dda6e352");
+    V1_7_0("1.7.0", "dda6e352"),
+    V1_8_0("1.8.0", "10edcb69");
 
     static final String PROGRAMS = "programs";
     static final String LISTENERS = "listeners";
