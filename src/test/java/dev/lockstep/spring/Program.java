@@ -13,7 +13,8 @@ record Program(int seed, boolean isListener, List<Statement> body) {
     sealed interface Statement {
     }
 
-    enum Writer { JDBC, JPA, JPA_WITH_FLUSH }
+    /** The last two persist a {@link Note} beside the row, or let the latest note refer to it. */
+    enum Writer { JDBC, JPA, JPA_WITH_FLUSH, JPA_WITH_NOTE, JPA_BY_CASCADE }
 
     enum Sender { PUSH, PUSH_ALL, TIMER }
 
@@ -86,7 +87,8 @@ record Program(int seed, boolean isListener, List<Statement> body) {
         }
 
         private Writer writer() {
-            return hasJpa && chance(60) ? oneOf(Writer.JPA, Writer.JPA, Writer.JPA_WITH_FLUSH) : Writer.JDBC;
+            return hasJpa && chance(60)
+                ? oneOf(Writer.JPA, Writer.JPA_WITH_FLUSH, Writer.JPA_WITH_NOTE, Writer.JPA_WITH_NOTE, Writer.JPA_BY_CASCADE) : Writer.JDBC;
         }
 
         boolean chance(int percent) {

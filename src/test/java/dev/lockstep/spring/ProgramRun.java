@@ -57,6 +57,8 @@ final class ProgramRun {
     private final Beans beans;
     /** After a failed statement or an entity that nobody writes, a finished transaction's connection may be refused. */
     private boolean isSpoilt;
+    /** Null before the first. */
+    private Note latestNote;
 
     ProgramRun(Program program, Beans beans) {
         this.program = program;
@@ -147,10 +149,17 @@ final class ProgramRun {
         isSpoilt |= root == null || !root.isReal;
         Row row = new Row();
         row.name = entry.name;
-        beans.entities().persist(row);
+        if (writer == Writer.JPA_BY_CASCADE && latestNote != null && latestNote.row == null && beans.entities().contains(latestNote)) {
+            latestNote.row = row;
+        } else {
+            beans.entities().persist(row);
+        }
         entry.hasRow = true;
         if (writer == Writer.JPA_WITH_FLUSH) {
             beans.entities().flush();
+        } else if (writer == Writer.JPA_WITH_NOTE) {
+            latestNote = new Note();
+            beans.entities().persist(latestNote);
         }
     }
 

@@ -81,21 +81,19 @@ class SpringJoinedIT extends OnSharedServer {
             this::anEarlierRollbackDoesNotCount, this::aMethodIsRefusedAfterAReadOnlyTransaction, this::aCallbackIsRefusedWithAutocommit,
             this::aFailureBeforeTheCommitStoresNothing, this::anAttributeWithoutEqualsIsNoChange,
             this::aLaterTransactionDoesNotWriteARefusedEntity, this::aFailureThatIsStoredAlreadyCostsNoMessage,
-            this::aCaughtFailureAfterThePushCostsNoMessage);
+            this::aCaughtFailureAfterThePushCostsNoMessage, this::theCheckRunsNoCallback);
     }
 
     @SpringTest
     void withJpaWithoutAutocommit() {
         check(startWithJpa(new Application(), false), this::aListenerOfHibernateMayPushAfterTheCommit,
             this::aChangeThatAnotherTransactionHasStoredIsNotLost, this::aCaughtFailureThatHasOnlyReadCostsNothing,
-            this::aChangedCollectionOrEmbeddedValueIsRefused);
+            this::aChangedCollectionOrEmbeddedValueIsRefused, this::whatOnlyAFlushWouldFindIsRefused,
+            this::aCascadeThatIsStoredIsNoChange);
     }
 
     private static ConfigurableApplicationContext startWithJpa(Application application, boolean autoCommit) {
-        TestDatabase.ofTestServer().execute("""
-            create table if not exists spring_note (id uuid, name text, text text, settings jsonb, paid_at timestamptz, total numeric(9, 2),
-                city text);
-            create table if not exists spring_note_tag (note uuid, tags text)""");
+        Note.createTables();
         return application.withJpa().with("spring.datasource.hikari.auto-commit", autoCommit)
             .start(Events.class, Service.class, Entities.class);
     }
@@ -335,14 +333,63 @@ class SpringJoinedIT extends OnSharedServer {
     }
 
     private void aChangedCollectionOrEmbeddedValueIsRefused() {
-        for (Consumer<Note> change : List.<Consumer<Note>>of(note -> note.tags.add("paid"), note -> note.address.city = "Rome")) {
-            afterPersisting(note -> inMethod(() -> {
-                change.accept(note);
-                push("job");
-            }));
-            assertSays("REQUIRES_NEW", context.getBean(Events.class).failures.poll());
-        }
+        assertRefused(note -> { }, note -> note.tags.add("paid"));
+        assertRefused(note -> { }, note -> note.address.city = "Rome");
         assertStored(List.of(), List.of());
+    }
+
+    private void theCheckRunsNoCallback() {
+        afterPersisting(note -> {
+            int updates = note.updates;
+            inMethod(() -> {
+                insert("order");
+                push("job");
+            });
+            push("updates " + (note.updates - updates));
+        });
+        assertStored(List.of("order"), List.of("job", "updates 0"));
+    }
+
+    private void whatOnlyAFlushWouldFindIsRefused() {
+        Consumer<Note> plain = note -> { };
+        assertAll(() -> assertRefused(plain, note -> note.row = new Row()),
+            () -> assertRefused(plain, note -> note.origin.source = new Row()),
+            () -> assertRefused(plain, note -> note.seal = Note.Seal.on(note)),
+            () -> assertRefused(note -> note.seal = Note.Seal.on(note), note -> note.seal = null),
+            () -> assertRefused(note -> note.stops.add(new Note.Address()), note -> note.stops.get(0).city = "Rome"));
+        assertStored(List.of(), List.of());
+    }
+
+    private void assertRefused(Consumer<Note> prepare, Consumer<Note> change) {
+        Note prepared = new Note();
+        prepare.accept(prepared);
+        afterPersisting(prepared, note -> inMethod(() -> {
+            change.accept(note);
+            push("job");
+        }));
+        assertSays("REQUIRES_NEW", context.getBean(Events.class).failures.poll());
+    }
+
+    private void aCascadeThatIsStoredIsNoChange() {
+        EntityManager entities = context.getBean(Entities.class).entities;
+        inMethod(() -> {
+            Note sealed = new Note();
+            Note opened = new Note();
+            opened.seal = Note.Seal.on(opened);
+            opened.stops.add(new Note.Address());
+            entities.persist(sealed);
+            entities.persist(opened);
+            entities.flush();
+            sealed.seal = Note.Seal.on(sealed);
+            opened.seal = null;
+            context.publishEvent(new Later(() -> inMethod(() -> push("committed"))));
+        });
+        afterPersisting(note -> {
+            note.seal = Note.Seal.on(note);
+            inOwnTransaction(() -> entities.merge(note));
+            inMethod(() -> push("merged"));
+        });
+        assertStored(List.of(), List.of("committed", "merged"));
     }
 
     /** A statement there would take a snapshot, under which a later update of the method could conflict. */
@@ -356,7 +403,10 @@ class SpringJoinedIT extends OnSharedServer {
     }
 
     private void afterPersisting(Consumer<Note> listener) {
-        Note note = new Note();
+        afterPersisting(new Note(), listener);
+    }
+
+    private void afterPersisting(Note note, Consumer<Note> listener) {
         inMethod(() -> {
             context.getBean(Entities.class).entities.persist(note);
             context.publishEvent(new Later(() -> listener.accept(note)));
