@@ -31,6 +31,7 @@ import org.junit.platform.suite.api.Suite;
     "method:dev.lockstep.programs.server.ServerProgramsOnPayara#theRowsOfACallbackDuringTheCommitBelongToItsTransaction",
     "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aTransactionInAfterCompletionLeavesTheCallersAlone",
     "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aConnectionThatHasOtherWorkStaysOutside",
+    "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aConnectionThatIsClosedDuringBeginStaysOutside",
     "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aReaderThatHasJoinedCanStillCommit",
     "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aSecondConnectionStaysInItsTransactionThroughACall",
 })

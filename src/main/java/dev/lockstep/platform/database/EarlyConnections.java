@@ -6,7 +6,6 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -71,14 +70,22 @@ final class EarlyConnections {
         ClassLoader pool = manager.getClass().getClassLoader();
         Class<?> trackers = Class.forName(POOL + "api.connectionmanager.ccm.CachedConnectionManager", false, pool);
         Class<?> listeners = Class.forName(POOL + "connectionmanager.listener.ConnectionCacheListener", false, pool);
-        Object listener = implement(listeners, (proxy, method, arguments) -> method.getName().equals("transactionStarted")
-            ? forward(method, manager, joining((Collection<?>) arguments[0]))
+        Object listener = implement(listeners, (proxy, method, arguments) -> {
+            if (method.getName().equals("transactionStarted")) {
+                enlistChosen(method, manager, (Collection<?>) arguments[0]);
+                return null;
+            }
             // so it equals the pool's own listener, under which connections were registered until now
-            : forward(method, manager, arguments));
+            return forward(method, manager, arguments);
+        });
         Method setTracker = manager.getClass().getMethod("setCachedConnectionManager", trackers);
         setTracker.invoke(manager, implement(trackers, (proxy, method, arguments) -> {
             if (method.getName().equals("registerConnection") || method.getName().equals("unregisterConnection")) {
                 arguments[0] = listener;
+                // the lock of a PoolHandle
+                synchronized (arguments[1]) {
+                    return forward(method, tracker, arguments);
+                }
             }
             return forward(method, tracker, arguments);
         }));
@@ -91,23 +98,43 @@ final class EarlyConnections {
         };
     }
 
-    private static List<Object> joining(Collection<?> records) throws ReflectiveOperationException {
+    /** Holds one lock at a time, because two callers may list the same connections in different orders. */
+    private static void enlistChosen(Method enlist, Object manager, Collection<?> records) throws Throwable {
         Map<Object, Connection> open = new LinkedHashMap<>();
         for (Object one : records) {
-            if (!(Boolean) get(get(one, "getConnectionListener"), "isEnlisted")) {
-                writableDriver((Connection) get(one, "getConnection")).ifPresent(driver -> open.put(one, driver));
+            if (!isEnlisted(one)) {
+                handleOf(one).writableDriver().ifPresent(driver -> open.put(one, driver));
             }
         }
-        return OpenConnectionRepository.free(open);
+        int enlisted = 0;
+        for (Object one : OpenConnectionRepository.free(open)) {
+            PoolHandle chosen = handleOf(one);
+            synchronized (chosen.lock()) {
+                if (!isEnlisted(one) && chosen.writableDriver().isPresent()) {
+                    enlist(enlist, manager, one, enlisted++ > 0);
+                }
+            }
+        }
     }
 
-    /** Only the pool's handle knows that it is closed or read-only. */
-    private static Optional<Connection> writableDriver(Connection handle) {
+    private static void enlist(Method enlist, Object manager, Object record, boolean isSecond) throws Throwable {
         try {
-            return handle.isClosed() || handle.isReadOnly() ? Optional.empty() : Optional.of(DriverConnection.of(handle));
-        } catch (SQLException isDestroyed) {
-            return Optional.empty();
+            forward(enlist, manager, List.of(record));
+        } catch (Exception refusal) {
+            if (isSecond || SecondDataSource.caused(refusal)) {
+                LOG.log(System.Logger.Level.WARNING, "This transaction will fail: UserTransaction.begin() has found two open connections,"
+                    + " and can take in only one. Close the other before begin(), or take both after it", refusal);
+            }
+            throw refusal;
         }
+    }
+
+    private static boolean isEnlisted(Object record) throws ReflectiveOperationException {
+        return (Boolean) get(get(record, "getConnectionListener"), "isEnlisted");
+    }
+
+    private static PoolHandle handleOf(Object record) throws ReflectiveOperationException {
+        return new PoolHandle(get(record, "getConnectionListener"), (Connection) get(record, "getConnection"));
     }
 
     private static Object implement(Class<?> type, InvocationHandler methods) {

@@ -1,5 +1,6 @@
 package dev.lockstep.programs.server;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -52,11 +53,20 @@ class ServerProgramsIT implements ProgramCases {
 
     @ParameterizedTest
     @ValueSource(strings = {"held apply", "apply held", "jms held", "apply_at_commit jdbc"})
-    void twoConnectionsThatAreOpenBeforeBeginFailTheTransaction(String twins) {
+    void twoConnectionsThatAreOpenBeforeBeginFailTheTransaction(String twins) throws IOException {
+        long warnings = linesWith("two open connections");
         Outcome outcome = inServlet("connection { connection { user_transaction { twins { " + twins + " } } } }");
 
         assertStored(List.of(), List.of(), outcome);
         assertTrue(outcome.refusals().contains("USER_TRANSACTION: jakarta.transaction.RollbackException"), outcome::toString);
+        assertEquals(warnings + 1, linesWith("two open connections"));
+
+        assertStored(List.of(1), List.of(1), inServlet("connection { user_transaction { twins { " + twins + " } } }"));
+        assertEquals(warnings + 1, linesWith("two open connections"));
+    }
+
+    private static long linesWith(String text) throws IOException {
+        return Files.readAllLines(server.log()).stream().filter(line -> line.contains(text)).count();
     }
 
     /** The second begin must not take in the connection of EclipseLink, which is the next that the pool hands out. */

@@ -109,6 +109,7 @@ final class Interpreter {
             case LAST_FETCH -> connections.inOwnTransaction(reader -> run(body, current, held));
             case MANUAL_CONNECTION -> connections.withoutAutocommit(manual -> run(body, current, manual));
             case CLOSED_BY_EJB -> connections.afterClosingElsewhere(() -> run(body, current, held));
+            case CLOSED_DURING_BEGIN -> connections.closingDuringBegin(() -> run(body, current, held));
             case TRY -> runQuietly(body, current, held);
             case TWINS -> {
                 String id = books.write(current);

@@ -4,14 +4,25 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /** What a program does with connections beside its transactions. */
 final class OpenConnections {
     interface Use {
         void with(Connection connection) throws Exception;
     }
+
+    private interface Task {
+        void run() throws Exception;
+    }
+
+    private static final String LOCK = "select pg_advisory_xact_lock(7)";
 
     private final Container container;
 
@@ -108,6 +119,61 @@ final class OpenConnections {
         } finally {
             isDone.complete(null);
             other.join();
+        }
+    }
+
+    /** A second connection is in the middle of a statement. That keeps {@code begin()} waiting until the first has been closed. */
+    void closingDuringBegin(Runnable body) throws Exception {
+        Thread caller = Thread.currentThread();
+        Connection passed = container.database.getConnection();
+        withoutAutocommit(busy -> {
+            CompletableFuture<Void> isBusy = new CompletableFuture<>();
+            CompletableFuture<Void> isDone = new CompletableFuture<>();
+            FutureTask<Void> executor = inBackground(() -> withoutAutocommit(holder -> {
+                try (passed) {
+                    execute(holder, LOCK);
+                    inBackground(() -> execute(busy, LOCK));
+                    await(() -> blocksAnother(holder));
+                    isBusy.complete(null);
+                    await(() -> caller.getState().name().endsWith("WAITING")
+                        && Stream.of(caller.getStackTrace()).anyMatch(frame -> frame.getMethodName().equals("begin")));
+                }
+                holder.rollback();
+                isDone.join();
+            }));
+            await(isBusy::isDone);
+            try {
+                body.run();
+            } finally {
+                isDone.complete(null);
+                executor.get();
+            }
+        });
+    }
+
+    private static boolean blocksAnother(Connection holder) throws SQLException {
+        try (PreparedStatement query = holder.prepareStatement("select from pg_locks where pg_backend_pid() = any (pg_blocking_pids(pid))");
+             ResultSet waiting = query.executeQuery()) {
+            return waiting.next();
+        }
+    }
+
+    private static FutureTask<Void> inBackground(Task task) {
+        FutureTask<Void> future = new FutureTask<>(() -> {
+            task.run();
+            return null;
+        });
+        new Thread(future).start();
+        return future;
+    }
+
+    private static void await(Callable<Boolean> condition) throws Exception {
+        long start = System.nanoTime();
+        while (!condition.call()) {
+            if (System.nanoTime() - start > Duration.ofSeconds(20).toNanos()) {
+                throw new AssertionError("the other thread has not got that far");
+            }
+            LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
         }
     }
 

@@ -37,6 +37,8 @@ public enum Word {
     MANUAL_CONNECTION("try (Connection held = withoutAutocommit(dataSource)) { select(held);", "}"),
     /** Another request has the connection meanwhile, and rolls back. */
     CLOSED_BY_EJB("ejb.close(dataSource.getConnection()); whileAnotherRequestHasIt(() -> {", "});"),
+    /** The executor closes the connection when the body's first {@code begin()} has looked at it. */
+    CLOSED_DURING_BEGIN("executor.closeSoon(dataSource.getConnection()); {", "}"),
     TRY("try {", "} catch (RuntimeException ignored) { }"),
     /** Holds a row and a message with the same id. */
     TWINS("", ""),
