@@ -6,12 +6,12 @@ import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.error.LogText;
+import jakarta.annotation.PostConstruct;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.PersistenceUnit;
-import jakarta.persistence.Table;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -33,11 +33,10 @@ public class DatabaseProbe {
     private static final int STATEMENT_SECONDS = (int) ProbeQuery.MAX_WAIT.toSeconds();
     private static final String NO_ANSWER = "the database does not answer, or accepts no writes";
     private static final String HAS_SCHEMA = """
-        select (exists (select from lockstep.flyway_schema_history where success and version = e.version)
-                or not exists (select from lockstep.flyway_schema_history) and %s >= nullif(e.version, '')::int)
-           and not exists (select from unnest(e.tables) as t (name) where to_regclass('lockstep.' || t.name) is null) as found
-        from (select ?::text, ?::text[]) as e (version, tables)""".formatted(EmptiedHistory.NOTED_VERSION);
-    /** A session outlives its user, and has no privileges then. Other missing tables are for {@link #HAS_SCHEMA} to find. */
+        select exists (select from lockstep.flyway_schema_history where success and version = e.version)
+            or not exists (select from lockstep.flyway_schema_history) and %s >= nullif(e.version, '')::int as found
+        from (select ?::text) as e (version)""".formatted(EmptiedHistory.NOTED_VERSION);
+    /** A session outlives its user, and has no privileges then. Other missing tables are for {@link NeededColumns} to find. */
     private static final String MAY_WRITE = """
         select current_setting('transaction_read_only')::boolean as read_only, count(*) = 0 as is_missing,
             bool_or(not (has_schema_privilege(n.oid, 'usage') and has_table_privilege(c.oid, 'insert'))) as is_denied
@@ -57,11 +56,17 @@ public class DatabaseProbe {
     private OwnThreads threads;
     @Inject
     private Settings settings;
+    private NeededColumns columns;
 
     /** Where the pool connects to. The server's configuration may differ from Lockstep's settings. */
     private volatile String url;
     private volatile String user;
     private volatile String schemaVersion = "";
+
+    @PostConstruct
+    void readMappings() {
+        columns = new NeededColumns(entities);
+    }
 
     void expectSchema(String version) {
         schemaVersion = version;
@@ -86,7 +91,7 @@ public class DatabaseProbe {
     }
 
     /**
-     * Whether the database answers and has that schema, or a later one, with all tables. Only that of the first cell counts: if another one
+     * Whether the database answers and has that schema, or a later one, with all columns. Only that of the first cell counts: if another one
      * is broken, the tenants of the others still need this server.
      */
     public boolean hasSchema() {
@@ -97,16 +102,14 @@ public class DatabaseProbe {
         try (PreparedStatement statement = connection.prepareStatement(Cell.first().call(() -> schema.sql(HAS_SCHEMA)))) {
             statement.setQueryTimeout(STATEMENT_SECONDS);
             statement.setString(1, schemaVersion);
-            statement.setArray(2, connection.createArrayOf("text", tables()));
             try (ResultSet row = statement.executeQuery()) {
-                return row.next() && row.getBoolean("found");
+                return row.next() && row.getBoolean("found") && firstMissing(connection).isEmpty();
             }
         }
     }
 
-    private String[] tables() {
-        return entities.getMetamodel().getEntities().stream().map(entity -> entity.getJavaType().getAnnotation(Table.class))
-            .filter(table -> table != null && table.schema().equals(Schema.IN_CODE)).map(Table::name).toArray(String[]::new);
+    private Optional<String> firstMissing(Connection connection) throws SQLException {
+        return columns.firstMissing(connection, Cell.first().call(schema::name), STATEMENT_SECONDS);
     }
 
     /** Whether the database answers now and accepts writes. A full pool does not count against it. */
@@ -179,7 +182,11 @@ public class DatabaseProbe {
                 } else if (row.getBoolean("is_denied")) {
                     fault = new SQLException("the database user was dropped, or lacks its privileges on Lockstep's tables", "42000");
                 } else {
-                    return true;
+                    Optional<String> missing = firstMissing(connection);
+                    if (missing.isEmpty()) {
+                        return true;
+                    }
+                    fault = new SQLException(missing.get() + ": restore the database. An application may have replaced the table", "42000");
                 }
             }
         }

@@ -123,6 +123,40 @@ class EmptiedTablesIT {
     }
 
     @Order(4)
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        message rename payload to text | message rename text to payload | table message lacks the column payload
+        timer rename due_at to due     | timer rename due to due_at     | table timer lacks the column due_at
+        reservation rename to other    | other rename to reservation    | table reservation is missing""")
+    void withoutAColumnItIsUnhealthyAndNamesIt(String damage, String repair, String reason) {
+        empty("truncate", false);
+        retryAfterDeadlock("alter table lockstep." + damage);
+        try {
+            Response health = node.http().get("/health");
+            assertEquals(503, health.status());
+            assertTrue(health.json().get("reason").asText().contains(reason), health::text);
+            assertEquals(503, node.management().get("/health/ready").status());
+        } finally {
+            retryAfterDeadlock("alter table lockstep." + repair);
+        }
+        assertWorks();
+    }
+
+    @Order(4)
+    @Test
+    void aFurtherColumnOrANewTableWithTheSameColumnsIsFine() {
+        empty("truncate", false);
+        retryAfterDeadlock("""
+            alter table lockstep.message add remark text;
+            alter table lockstep.reservation rename to former;
+            create table lockstep.reservation (like lockstep.former including all);
+            alter table lockstep.reservation owner to %s;
+            grant select, insert, update, delete on lockstep.reservation to %s""".formatted(roles.owner(), roles.quotedNode()));
+
+        assertWorks();
+    }
+
+    @Order(5)
     @Test
     void withoutItsTablesItIsUnhealthyAndNamesARemedyThatWorks() {
         retryAfterDeadlock("drop schema lockstep cascade");
@@ -135,7 +169,7 @@ class EmptiedTablesIT {
         assertWorks();
     }
 
-    @Order(5)
+    @Order(6)
     @Test
     void aNodeStartsOnEmptyTablesAndGuessesNoRights() throws IOException {
         node.kill9();
