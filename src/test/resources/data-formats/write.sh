@@ -67,6 +67,9 @@ fi
 if [ "$FORMAT" -ge 10 ]; then
   source "$(dirname "$0")/write-format-10.sh"
 fi
+if [ "$FORMAT" -ge 11 ]; then
+  source "$(dirname "$0")/write-format-11.sh"
+fi
 post system/kv-timers '{"timersFire":false}'
 if [ "$FORMAT" -ge 5 ]; then
   purge_a_bundle >&2

@@ -45,7 +45,7 @@ class EarlierFormatsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {3, 4, 5, 6, 7, 8, 9, 10})
+    @ValueSource(ints = {3, 4, 5, 6, 7, 8, 9, 10, 11})
     void keepsEveryValueOfEveryRowOfLaterFormats(int format) {
         Map<String, String> before = load(format);
 

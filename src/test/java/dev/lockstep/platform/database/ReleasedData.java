@@ -11,6 +11,8 @@ import java.sql.Statement;
 /** The dumps of what the releases wrote for the calls of {@code data-formats/write.sh}. */
 final class ReleasedData {
     static final String KEY = "01".repeat(32);
+    /** From format 11 on. */
+    static final String SECOND_KEY = "02".repeat(32);
     static final String TENANT = "00000000-0000-0000-0000-000000000002";
     /** The database role that has rights per queue, from format 5 on. */
     static final String IMPORTER = "released_importer";

@@ -151,6 +151,7 @@ class ReleasedDataIT {
     }
 
     @Test
+    @Tag("release")
     void opensFormat10() throws JMSException {
         ReleasedData.load(10, database);
         String plain = "select count(*) from lockstep.dead_letter where payload ~ 'declined|exhausted'";
@@ -166,8 +167,23 @@ class ReleasedDataIT {
         assertEquals(200, createWorkQueue());
     }
 
+    @Test
+    void opensFormat11() throws JMSException {
+        ReleasedData.load(11, database);
+        String underSecondKey = "select count(*) from lockstep.dead_letter where encrypted and payload ~ ?";
+        assertEquals(1, database.number(underSecondKey, StoredKeys.SECOND_ID));
+        server.with("LOCKSTEP_ENCRYPTION_KEY", ReleasedData.KEY).with("LOCKSTEP_DECRYPTION_KEYS", ReleasedData.SECOND_KEY).start();
+
+        SOON.untilAsserted(() -> assertEquals(0, database.number(underSecondKey, StoredKeys.SECOND_ID)));
+        clientsOfEachFormatGoOn(11);
+        new Release16Clients(broker, database).goOn();
+        new Format10Clients(broker).goOn();
+        new Format11Clients(broker).goOn();
+        assertEquals(200, createWorkQueue());
+    }
+
     private void clientsOfEachFormatGoOn(int format) throws JMSException {
-        StoredKeys.assertAllAreCounted(http, database);
+        StoredKeys.assertAllAreCounted(http, database, format >= 11);
         clientsGoOn();
         new Format3Clients(http, database).goOn();
         Format3Messaging.goOn(URI.create("http://localhost:" + server.httpPort()));

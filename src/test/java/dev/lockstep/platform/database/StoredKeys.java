@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.TestDatabase;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,19 +15,22 @@ import java.util.TreeMap;
 final class StoredKeys {
     /** That of {@link ReleasedData#KEY}. */
     private static final String ID = "72cd6e84";
+    static final String SECOND_ID = "75877bb4";
     private static final String ROUTE = "/api/v1/system/encryption-keys";
 
     private StoredKeys() {
     }
 
-    static void assertAllAreCounted(Http http, TestDatabase database) {
+    /** @param hasSecondKey whether the server also has {@link ReleasedData#SECOND_KEY}, which only one message still needs */
+    static void assertAllAreCounted(Http http, TestDatabase database, boolean hasSecondKey) {
         // the release has archived nothing encrypted; the copies fill more than one page
         database.execute("""
             insert into lockstep.message_archive (tenant, queue_name, partition_name, partition_id, message_offset, consumer_group,
                 message_id, transaction_id, encrypted, payload, message_created_at)
             select ?::uuid, 'copies', 'p', 0, i, 'g', message_id, 't', true, case i when 1 then '{"iv":"of format 2"}'
                 when 2 then replace(payload, ?, '0000aaaa') else payload end, now()
-            from (select * from lockstep.message where encrypted limit 1) m, generate_series(1, 6000) i""", ReleasedData.TENANT, ID);
+            from (select * from lockstep.message where encrypted and payload ~ ? limit 1) m, generate_series(1, 6000) i""",
+            ReleasedData.TENANT, ID, ID);
         database.execute("""
             insert into lockstep.message (partition_id, message_offset, message_id, transaction_id, encrypted, payload, created_at)
             select -id % 2, id, message_id, 't', true, payload, now() from lockstep.message_archive where message_offset > 2""");
@@ -46,10 +50,13 @@ final class StoredKeys {
         Map<String, Long> counted = new TreeMap<>();
         response.at("/keys/0/tables").forEachEntry((table, count) -> counted.put(table, count.asLong()));
         assertEquals(found, counted);
-        assertEquals(List.of(ID, "0000aaaa"), response.findValuesAsText("id"));
-        assertEquals(List.of("encrypts", "missing"), response.findValuesAsText("use"));
-        assertEquals(List.of(Long.toString(found.values().stream().mapToLong(Long::longValue).sum()), "1"),
-            response.findValuesAsText("payloads"));
+        List<String> keys = new ArrayList<>(List.of(ID + " encrypts " + found.values().stream().mapToLong(Long::longValue).sum(),
+            "0000aaaa missing 1"));
+        if (hasSecondKey) {
+            keys.add(1, SECOND_ID + " decrypts 1");
+        }
+        assertEquals(keys, response.get("keys").valueStream()
+            .map(key -> key.get("id").asText() + " " + key.get("use").asText() + " " + key.get("payloads")).toList());
         assertEquals(1, response.get("withoutKeyId").asInt());
         assertEquals(403, http.send("GET", ROUTE, null, Map.of("x-queen-tenant", ReleasedData.TENANT)).status());
     }
