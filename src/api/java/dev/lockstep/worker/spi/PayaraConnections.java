@@ -55,7 +55,8 @@ final class PayaraConnections extends AbstractList<Object> {
 
     @Override
     public Iterator<Object> iterator() {
-        Iterator<Object> joining = joining().iterator();
+        // asking the connections can take long, and another thread may close one meanwhile
+        Iterator<Object> joining = joining().stream().filter(this::isOwn).iterator();
         return new Iterator<>() {
             private @Nullable Object last;
 
@@ -77,8 +78,12 @@ final class PayaraConnections extends AbstractList<Object> {
         };
     }
 
+    private boolean isOwn(Object connection) {
+        return PayaraApi.call(api.holder, connection) == component;
+    }
+
     private List<Object> joining() {
-        List<Object> own = open.stream().filter(one -> PayaraApi.call(api.holder, one) == component).toList();
+        List<Object> own = open.stream().filter(this::isOwn).toList();
         Map<Object, Object> outside = new LinkedHashMap<>();
         for (Object one : own) {
             Object connection = PayaraApi.call(api.ofApplication, one);
