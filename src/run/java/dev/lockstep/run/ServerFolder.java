@@ -48,7 +48,8 @@ final class ServerFolder implements Closeable {
         }
         folder.endOrphans();
         if (!inPlace) {
-            for (String part : List.of("configuration", "deployments", "data", "tmp")) {
+            // the rest of data has the persistent EJB timers of applications, and the transaction log
+            for (String part : List.of("configuration", "deployments", "data/content", "tmp")) {
                 FileUtils.deleteDirectory(folder.path.resolve(part).toFile());
             }
             for (String part : List.of("configuration", "deployments", "data/content")) {
