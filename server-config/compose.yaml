@@ -43,6 +43,8 @@ services:
     ports: ["127.0.0.1:${DATABASE_PORT:-16632}:5432"]
     shm_size: 256m
     volumes: ["data:/var/lib/postgresql"]
+    # runs only for a new volume; for an existing one, see docs/upgrading.md
+    configs: [{source: application-schema, target: /docker-entrypoint-initdb.d/application-schema.sql}]
   # Runs at each "up", and exits. It waits for Lockstep, which creates the functions that it grants.
   app-role:
     image: postgres:18
@@ -74,5 +76,11 @@ services:
         grant usage on schema lockstep to app;
         grant execute on function lockstep.push, lockstep.ack, lockstep.set_timer, lockstep.cancel_timer to app;
         END
+configs:
+  # for the tables of applications that run on Lockstep's server
+  application-schema:
+    content: |
+      create schema shop authorization lockstep;
+      alter role lockstep set search_path = shop, public;
 volumes:
   data: {}

@@ -36,6 +36,11 @@ final class WildFlyModules {
                 .toList();
         }
 
+        /** The names of all other parts but adapters. An application that has failed during the boot is among them. */
+        List<String> namesBeside(ClassLoader own) {
+            return parts.stream().filter(part -> !part.loader().equals(own)).map(Part::name).filter(name -> !name.endsWith(".rar")).toList();
+        }
+
         /** Whether it is the class loader of an application that has been undeployed. */
         boolean isGone(Object loader) {
             return loader instanceof ClassLoader module && String.valueOf(module.getName()).startsWith("deployment.")

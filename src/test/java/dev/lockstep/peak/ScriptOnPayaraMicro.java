@@ -38,6 +38,7 @@ class ScriptOnPayaraMicro implements BurstCases, SecondConnectionCases {
     @BeforeAll
     static void start() throws IOException {
         shop = new Shop(Http.to(PORT), new Broker(Http.to(PORT)), TestDatabase.create("micro"));
+        shop.database().execute("alter database micro set search_path = lockstep, public");
         Path scripts = PayaraMicro.scriptsForLoopback();
         log = scripts.resolve("output.log");
         Path war = scripts.resolve("peak.war");
@@ -86,6 +87,11 @@ class ScriptOnPayaraMicro implements BurstCases, SecondConnectionCases {
     @Test
     void runsWebApplicationsAsAStockWildFlyDoes() throws IOException {
         new StockComparison(StockComparison.Server.PAYARA, Visitor.of(PORT), log).assertLikeStock();
+    }
+
+    @Test
+    void warnsThatTheApplicationsReachLockstepsTables() {
+        await().until(() -> Files.readString(log).contains("can replace Lockstep's tables"));
     }
 
     @Test

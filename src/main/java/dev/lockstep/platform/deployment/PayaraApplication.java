@@ -37,6 +37,21 @@ public final class PayaraApplication {
         return found;
     }
 
+    /** The names of the applications that this class loader does not belong to, without adapters and Payara's own. */
+    public static List<String> namesBeside(ClassLoader loader) throws ReflectiveOperationException {
+        List<Object> own = using(loader).stream().map(application -> application.entry).toList();
+        List<String> names = new ArrayList<>();
+        for (Object entry : entries()) {
+            String name = String.valueOf(get(entry, "getName"));
+            for (Object container : own.contains(entry) || name.startsWith("__") ? List.of() : all(entry, "getSniffers")) {
+                if (get(container, "getModuleType") instanceof String type && (type.equals("web") || type.equals("ejb"))) {
+                    names.add(name);
+                }
+            }
+        }
+        return names;
+    }
+
     /** Whether Payara has created this class loader for a WAR or an EAR. */
     static boolean isModuleLoader(ClassLoader loader) {
         return MODULE_LOADERS.contains(loader.getClass().getName());

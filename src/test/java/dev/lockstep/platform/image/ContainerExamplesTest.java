@@ -32,6 +32,13 @@ class ContainerExamplesTest {
     }
 
     @Test
+    void aNewVolumeGetsTheSearchPathOfTheManual() throws IOException {
+        assertEquals(first("docs/production.md", "(?s)(create schema shop .*?)```"),
+            first(COMPOSE, "content: \\|\\n((?: {6}.*\\n)+)").replace("      ", ""));
+        assertHas(first(COMPOSE, "configs: (.*)"), "target: /docker-entrypoint-initdb.d/");
+    }
+
+    @Test
     void anApplicationIsCopiedToWhereTheImageDeploysIt() throws IOException {
         assertEquals(first("Dockerfile", "(?s).*WORKDIR (\\S+)") + "/standalone/deployments/", first(MANUAL, "COPY .*\\.war (\\S+)"));
     }
