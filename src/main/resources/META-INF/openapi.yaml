@@ -1022,7 +1022,7 @@ paths:
               type: object
               required: [where]
               properties:
-                where: {type: [string, array], description: 'A filter as groups have them, with at least one condition'}
+                where: {type: [string, array], description: 'A filter as groups have them, with at least one condition. Numbers are compared exactly'}
                 dryRun: {type: boolean, default: false, description: Whether to count only}
                 limit: {type: integer, minimum: 1, maximum: 1000, default: 1000, description: The most jobs that this page cancels}
                 after: {type: string, description: The `next` of the page before}

@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Compares a field of a message with a value of {@link FilterValues}. */
 @NullMarked
-record FieldCondition(String field, Operator operator, JsonNode operand) {
+record FieldCondition(String field, Operator operator, JsonNode operand, Purpose purpose) {
     static final String HEADERS = "headers.";
 
     /** The first spelling is the one that responses show. */
@@ -66,22 +66,29 @@ record FieldCondition(String field, Operator operator, JsonNode operand) {
     private boolean holdsFor(JsonNode value) {
         boolean isAlike = value.getNodeType() == operand.getNodeType();
         return !value.isMissingNode() && switch (operator) {
-            case EQUAL -> operand.equals(value);
-            case UNEQUAL -> !operand.equals(value);
-            case LESS -> isAlike && compare(value) < 0;
-            case AT_MOST -> isAlike && compare(value) <= 0;
-            case GREATER -> isAlike && compare(value) > 0;
-            case AT_LEAST -> isAlike && compare(value) >= 0;
-            case IN -> FilterValues.elements(operand).anyMatch(value::equals);
+            case EQUAL -> areEqual(value, operand);
+            case UNEQUAL -> !areEqual(value, operand);
+            case LESS -> isAlike && compare(value, operand) < 0;
+            case AT_MOST -> isAlike && compare(value, operand) <= 0;
+            case GREATER -> isAlike && compare(value, operand) > 0;
+            case AT_LEAST -> isAlike && compare(value, operand) >= 0;
+            case IN -> FilterValues.elements(operand).anyMatch(one -> areEqual(value, one));
             case EXISTS -> true;
             case PREFIX -> isAlike && value.textValue().startsWith(operand.textValue());
             case NO_PREFIX -> isAlike && !value.textValue().startsWith(operand.textValue());
         };
     }
 
-    private int compare(JsonNode value) {
-        return value.isNumber() ? Double.compare(value.doubleValue(), operand.doubleValue()) : Arrays.compareUnsigned(
-            value.textValue().getBytes(StandardCharsets.UTF_8), operand.textValue().getBytes(StandardCharsets.UTF_8));
+    private boolean areEqual(JsonNode value, JsonNode wanted) {
+        return wanted.equals((one, other) -> one.equals(other) && (!one.isNumber() || compare(one, other) == 0) ? 0 : 1, value);
+    }
+
+    private int compare(JsonNode value, JsonNode wanted) {
+        if (value instanceof WrittenNumber number && wanted instanceof WrittenNumber other) {
+            return purpose == Purpose.GROUP ? Double.compare(number.doubleValue(), other.doubleValue()) : number.compareExactly(other);
+        }
+        return Arrays.compareUnsigned(value.textValue().getBytes(StandardCharsets.UTF_8),
+            wanted.textValue().getBytes(StandardCharsets.UTF_8));
     }
 
     String json() {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.NullMarked;
 
-/** JSON values as filters compare them: all numbers are doubles. Of a payload, only the value that is asked for becomes a tree. */
+/** JSON values as filters compare them: numbers are {@link WrittenNumber}s. Of a payload, only the value asked for becomes a tree. */
 @NullMarked
 final class FilterValues {
     static final int MAX_DEPTH = 32;
@@ -77,8 +77,7 @@ final class FilterValues {
             case START_ARRAY -> fill(NODES.arrayNode(), depth + 1);
             case START_OBJECT -> fill(NODES.objectNode(), depth + 1);
             case VALUE_STRING -> NODES.textNode(parser.getText());
-            // the sum turns -0 into 0
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> NODES.numberNode(Double.parseDouble(parser.getText()) + 0.0);
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> new WrittenNumber(parser.getText());
             case VALUE_TRUE, VALUE_FALSE -> NODES.booleanNode(parser.getBooleanValue());
             default -> NODES.nullNode();
         };
@@ -106,7 +105,13 @@ final class FilterValues {
         return StreamSupport.stream(container.spliterator(), false);
     }
 
-    /** The same text for equal values. */
+    /** The numbers in a value that {@link #json} writes as other numbers. */
+    static Stream<JsonNode> rounded(JsonNode value) {
+        return value instanceof WrittenNumber number && number.compareExactly(new WrittenNumber(json(number))) != 0 ? Stream.of(value)
+            : elements(value).flatMap(FilterValues::rounded);
+    }
+
+    /** The same text for values that are equal with their numbers as doubles. */
     static String json(JsonNode value) {
         if (value.isNumber()) {
             BigDecimal number = BigDecimal.valueOf(value.doubleValue()).stripTrailingZeros();

@@ -1,5 +1,6 @@
 package dev.lockstep.filter;
 
+import dev.lockstep.platform.input.Warnings;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -25,6 +26,13 @@ public final class Where implements MessageFilter {
     @Override
     public boolean readsPayload() {
         return conditions.stream().anyMatch(FieldCondition::readsPayload);
+    }
+
+    /** A warning for each number that the stored form shows as another. */
+    List<String> roundings() {
+        return conditions.stream().flatMap(condition -> FilterValues.rounded(condition.operand()))
+            .map(number -> "where: a group compares numbers as doubles, so it stores " + Warnings.shown(number.asText()) + " as "
+                + FilterValues.json(number) + " and cannot tell it from its neighbours; send such a value as a string").toList();
     }
 
     /** The list form, which is the same for all spellings of a filter. */

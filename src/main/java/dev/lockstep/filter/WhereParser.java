@@ -26,10 +26,25 @@ public final class WhereParser {
     private WhereParser() {
     }
 
-    /** Reads the filter of a caller. */
+    /** Reads the filter that a caller gives a group. */
     public static Where parse(String filter) {
+        Where where = checked(filter, Purpose.GROUP);
+        where.roundings().forEach(Warnings::add);
+        return where;
+    }
+
+    /** Reads the filter of a cancellation. A mistake could cancel the wrong jobs, so what a group is warned of is a refusal. */
+    public static Where ofCancellation(String filter) {
+        Where where = withoutWarnings(filter.isBlank() ? "[]" : filter, Purpose.CANCELLATION);
+        if (where.conditions().isEmpty()) {
+            throw new Refusal(ErrorCode.BAD_WHERE, "where needs a condition; to remove all messages, purge the queue");
+        }
+        return where;
+    }
+
+    private static Where checked(String filter, Purpose purpose) {
         require(filter.length() <= MAX_CHARACTERS, "a filter has at most " + MAX_CHARACTERS + " characters");
-        Where where = ofStored(filter);
+        Where where = read(filter, purpose);
         InputLimits limits = InputLimits.current();
         require(where.conditions().size() <= limits.conditions(), "a filter has at most " + limits.conditions() + " conditions");
         require(where.conditions().stream().allMatch(one -> one.operator() != Operator.IN || one.operand().size() <= limits.inValues()),
@@ -45,24 +60,37 @@ public final class WhereParser {
         return option.isBlank() ? null : parse(option).stored();
     }
 
-    /** The same for a filter that Java code declares. Nobody would see a warning, so it is a refusal. */
+    /** The same for a filter that Java code declares. Nobody would see a warning, so it is a refusal, except for {@link #roundings}. */
     public static @Nullable String declaredOrNull(String option) {
-        List<String> warnings = Warnings.of(() -> storedOrNull(option));
+        return option.isBlank() ? null : withoutWarnings(option, Purpose.GROUP).stored();
+    }
+
+    /** The warnings about numbers that a group cannot store as they are written in this option. */
+    public static List<String> roundings(String option) {
+        return option.isBlank() ? List.of() : read(option, Purpose.GROUP).roundings();
+    }
+
+    private static Where withoutWarnings(String filter, Purpose purpose) {
+        List<String> warnings = Warnings.of(() -> checked(filter, purpose));
         if (!warnings.isEmpty()) {
             throw new Refusal(ErrorCode.BAD_WHERE, String.join(". ", warnings));
         }
-        return storedOrNull(option);
+        return read(filter, purpose);
     }
 
     /** Reads the stored form, which may be longer than what the caller wrote, and beyond the limits of this node. */
     public static Where ofStored(String filter) {
+        return read(filter, Purpose.GROUP);
+    }
+
+    private static Where read(String filter, Purpose purpose) {
         JsonNode json = FilterValues.at(filter, List.of());
         JsonNode list = json.isArray() ? json : WhereText.toList(filter);
         require(FilterValues.isWritable(list), "a number is too large, or it has more than " + FilterValues.MAX_DEPTH + " levels");
-        return new Where(FilterValues.elements(list).map(WhereParser::condition).toList());
+        return new Where(FilterValues.elements(list).map(element -> condition(element, purpose)).toList());
     }
 
-    private static FieldCondition condition(JsonNode element) {
+    private static FieldCondition condition(JsonNode element, Purpose purpose) {
         List<JsonNode> parts = PARTS.stream().map(name -> element.isArray() ? element.path(PARTS.indexOf(name)) : element.path(name))
             .toList();
         require(parts.get(0).isTextual() && parts.get(1).isTextual() && element.size() == (parts.get(2).isMissingNode() ? 2 : 3),
@@ -87,7 +115,7 @@ public final class WhereParser {
             }
             case PREFIX, NO_PREFIX -> require(operand.isTextual(), operator.text() + " needs a string");
         }
-        return new FieldCondition(field, operator, operator == Operator.EXISTS ? none : operand);
+        return new FieldCondition(field, operator, operator == Operator.EXISTS ? none : operand, purpose);
     }
 
     private static void require(boolean holds, String otherwise) {

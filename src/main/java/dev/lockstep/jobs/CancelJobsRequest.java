@@ -42,11 +42,7 @@ record CancelJobsRequest(Where where, boolean dryRun, int limit, Optional<String
     }
 
     private static Where where(JsonValue value) {
-        String stored = WhereParser.declaredOrNull(value.is(Kind.STRING) ? value.string() : value.text());
-        if (stored == null || stored.equals("[]")) {
-            throw new Refusal(ErrorCode.BAD_WHERE, "where needs a condition; to remove all messages, purge the queue");
-        }
-        return WhereParser.ofStored(stored);
+        return WhereParser.ofCancellation(value.is(Kind.STRING) ? value.string() : value.text());
     }
 
     private static void require(boolean holds, String otherwise) {

@@ -185,4 +185,18 @@ interface BadDeployment {
         browser().awaitText("dialog .counted", "No job can be cancelled");
         browser().awaitText("dialog .counted", "1 is finished");
     }
+
+    @Test
+    default void cancelsOnlyTheAccountThatWasTyped() {
+        long account = 1_541_815_603_606_036_481L;
+        String queue = Broker.unique("accounts");
+        IntStream.range(0, 3).forEach(n -> Broker.ofTestServer().push(queue, "Default", "job-" + n, Map.of("account", account + n)));
+        open(queue);
+        count("[[\"data.account\", \"=\", " + account + "]]");
+        browser().awaitText("dialog h2", "Cancel 1 job of");
+        browser().fill("typed", "1");
+        browser().press("Cancel 1 job");
+        browser().awaitText(".job .state", "done");
+        assertEquals(List.of("absent", "waiting", "waiting"), IntStream.range(0, 3).mapToObj(n -> stateOf(queue, "job-" + n)).toList());
+    }
 }

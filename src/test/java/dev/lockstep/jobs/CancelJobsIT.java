@@ -301,4 +301,33 @@ class CancelJobsIT {
         assertEquals(List.of("{\"where\":\"" + BAD + "\"}"), database.texts("select detail from lockstep.audit_entry where action = ?",
             "POST " + Http.contextRoot() + "/api/v1/resources/queues/" + jobs.queue() + "/cancel-jobs"));
     }
+
+    /** All these accounts are the same double. */
+    @Test
+    void cancelsOnlyTheAccountThatItNames() {
+        long account = 1_541_815_603_606_036_481L;
+        TestJobs jobs = TestJobs.create(broker, false);
+        Stream.of(0, 1, 2, 100).forEach(n -> jobs.push(Map.of("payload", Map.of("account", account + n)), "plus" + n));
+
+        assertEquals(cancelled(1), jobs.cancelAll("data.account = " + account, Map.of()));
+        assertEquals(1, ok(jobs.cancelPage(Map.of("where", List.of(List.of("data.account", ">", account + 2))))).get("cancelled").asInt());
+
+        assertEquals(List.of("absent", "waiting", "waiting", "absent"),
+            Stream.of(0, 1, 2, 100).map(n -> jobs.state("plus" + n)).toList());
+    }
+
+    /** A listener registers its group with such a pop, and logs the warnings of the response. */
+    @Test
+    void aGroupKeepsItsRoundedFilterAndIsWarned() {
+        TestJobs jobs = TestJobs.create(broker, true).push(Map.of("payload", 1_541_815_603_606_036_482L), "neighbour");
+
+        JsonNode registered = ok(http.get("/api/v1/pop/queue/" + jobs.queue()
+            + "/partition/none?consumerGroup=g&subscriptionMode=all&where=data%3D1541815603606036481"));
+        assertEquals(1, jobs.pop("g", "").size());
+        JsonNode changed = ok(http.post("/api/v1/consumer-groups/g/subscription",
+            Map.of("queue", jobs.queue(), "where", "data != 1541815603606036481")));
+
+        Stream.of(registered, changed).forEach(response -> assertTrue(
+            response.at("/warnings/0").asText().contains("1541815603606036481 as 1541815603606036480"), response::toString));
+    }
 }

@@ -61,7 +61,9 @@ record JobSender(History history, String partition, String id) {
         int first = history.dice.among(known).number();
         int end = first + history.dice.of(1, 3, 6);
         Filter filter = history.dice.of(Filter.values());
-        String where = "%s and data.number >= %d and data.number < %d".formatted(filter.where, first, end);
+        String field = history.dice.of("data.number", "data.account");
+        long base = field.equals("data.number") ? 0 : Message.FIRST_ACCOUNT;
+        String where = "%s and %s >= %d and %s < %d".formatted(filter.where, field, base + first, field, base + end);
         List<Integer> counted = walk(history, where, true);
         List<Integer> counts = walk(history, where, false);
         history.log("cancel where %s -> cancelled, running and finished are %s", where, counts);

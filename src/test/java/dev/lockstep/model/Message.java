@@ -15,6 +15,8 @@ import java.util.Set;
 record Message(int number, String partition, long offset, String id, String firstId, int kind, int priority, long createdAt, long expiresAt,
                boolean isReplay, Set<String> groups) {
     static final int USUAL_PRIORITY = 4;
+    /** Each payload has this plus its number, which a double cannot tell from its neighbours. */
+    static final long FIRST_ACCOUNT = 1_541_815_603_606_036_481L;
     static final long NEVER = Long.MAX_VALUE;
 
     Message appended(long place, long now) {

@@ -41,7 +41,7 @@ final class Pusher {
             messages.add(new Message(number, partition, -1, id, id, kind, priority == null ? Message.USUAL_PRIORITY : priority,
                 delay == null ? now : now + delay, ttl == null ? Message.NEVER : now + ttl, false, Set.of()));
             items.add(fields("queue", history.queue.name, "partition", partition.equals(Model.DEFAULT) ? null : partition,
-                "transactionId", id, "payload", Map.of("number", number, "kind", kind),
+                "transactionId", id, "payload", Map.of("number", number, "kind", kind, "account", Message.FIRST_ACCOUNT + number),
                 "headers", fields("kind", Integer.toString(kind), Bundle.HEADER, bundle),
                 "priority", priority, "delayMs", delay == null ? null : delay * 60_000, "ttlMs", ttl == null ? null : ttl * 60_000));
             history.log("push %s/%s%s %s", partition, id, way == Way.HTTP ? "" : " in " + way,

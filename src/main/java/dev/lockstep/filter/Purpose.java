@@ -1,0 +1,12 @@
+package dev.lockstep.filter;
+
+import org.jspecify.annotations.NullMarked;
+
+/** What a filter is for. */
+@NullMarked
+enum Purpose {
+    /** Numbers are compared as doubles, because the stored filters of groups are rounded. */
+    GROUP,
+    /** Numbers are compared exactly. */
+    CANCELLATION
+}
