@@ -18,7 +18,7 @@ import java.util.function.Function;
  * Takes the messages of a queue and gives them to a handler. The ack of a message is one transaction with the step that a
  * {@link StepHandler} returns, or with the SQL of a {@link TransactionalHandler}.
  *
- * <p>Failures are logged under the name of this class: those of handlers and of the server as warnings.
+ * <p>Failures are logged under the name of this class: those of handlers and of the server as warnings, dead letters as errors.
  */
 public final class Consumer implements RemoteLockstep.Consuming {
     private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(1);

@@ -23,7 +23,7 @@ public interface ConsumerObserver {
     }
 
     /**
-     * Called when the server has confirmed that an outcome of the handler has dead-lettered a message. By default it logs a warning. A
+     * Called when the server has confirmed that an outcome of the handler has dead-lettered a message. By default it logs an error. A
      * message that expires or reaches {@code maxDeliveries} does not trigger this callback.
      *
      * @param reason the error of the dead letter
@@ -32,7 +32,7 @@ public interface ConsumerObserver {
     default void onDeadLetter(ReceivedMessage message, String reason, @Nullable Throwable cause) {
         String root = cause == null ? "" : Failures.causes(cause).skip(1).reduce((outer, inner) -> inner)
             .map(inner -> ", caused by " + inner).orElse("");
-        System.getLogger("dev.lockstep.client.Consumer").log(System.Logger.Level.WARNING, "Message " + message.message().transactionId()
+        System.getLogger("dev.lockstep.client.Consumer").log(System.Logger.Level.ERROR, "Message " + message.message().transactionId()
             + " of queue " + message.message().queue() + " is a dead letter after attempt " + message.attempt() + ": " + reason + root);
     }
 

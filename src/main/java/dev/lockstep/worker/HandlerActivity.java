@@ -49,7 +49,12 @@ public final class HandlerActivity {
     private final Set<CallState> reported = ConcurrentHashMap.newKeySet();
     private final LongAdder handled = new LongAdder();
     private final LongAdder failed = new LongAdder();
+    private final HandlerLog log = new HandlerLog(System.getLogger(HandlerCall.class.getName()), System::nanoTime);
     private volatile Failure lastFailure;
+
+    HandlerLog log() {
+        return log;
+    }
 
     /** Runs the handler's call of a message, or of a list that begins with it. */
     <T> T during(Message message, int attempt, CallState state, Supplier<T> call) {

@@ -28,7 +28,6 @@ import java.util.function.Supplier;
 
 /** One call of a handler: its messages, its context, its output and the events about them. No exception of the handler leaves it. */
 final class HandlerCall {
-    private static final CallLog LOG = new CallLog(System.getLogger(HandlerCall.class.getName()), System::nanoTime);
     private static final String LOST_LEASE = "the lease is lost, so the result has no effect. The job was aborted, its lease has expired,"
         + " or an operator has released or skipped it";
 
@@ -219,9 +218,10 @@ final class HandlerCall {
         log(System.Logger.Level.WARNING, LOST_LEASE, disposition.failure());
     }
 
-    static void logLostLease(HandlerPlan plan, HeldMessage held) {
-        if (LOG.admits()) {
-            LOG.write(System.Logger.Level.WARNING, line(plan, held.message(), LOST_LEASE), held.message().id(), null);
+    static void logLostLease(HandlerLog ofHandler, HandlerPlan plan, HeldMessage held) {
+        CallLog log = ofHandler.of(System.Logger.Level.WARNING);
+        if (log.admits()) {
+            log.write(System.Logger.Level.WARNING, line(plan, held.message(), LOST_LEASE), held.message().id(), null);
         }
     }
 
@@ -245,7 +245,7 @@ final class HandlerCall {
         reportFailure(disposition);
         fire(kind, disposition.reason(), disposition.failure());
         if (kind == Kind.DEAD_LETTERED) {
-            log(System.Logger.Level.WARNING, "is a dead letter: " + disposition.reason(), disposition.failure());
+            log(System.Logger.Level.ERROR, "is a dead letter: " + disposition.reason(), disposition.failure());
         } else if (kind == Kind.RETRIED && disposition.failed()) {
             log(System.Logger.Level.WARNING, "failed, next attempt in " + disposition.delayMillis() + " ms: " + disposition.reason(),
                 disposition.failure());
@@ -267,10 +267,11 @@ final class HandlerCall {
     }
 
     private void log(System.Logger.Level level, String what, Throwable failure) {
-        if (LOG.admits()) {
+        CallLog log = activity.log().of(level);
+        if (log.admits()) {
             Map<String, String> entries = new HashMap<>(mdcOfHandler);
             entries.putAll(mdcOfMessage());
-            application.mdc().run(entries, () -> LOG.write(level, line(plan, held().message(), what), held().message().id(),
+            application.mdc().run(entries, () -> log.write(level, line(plan, held().message(), what), held().message().id(),
                 failure != null && services.hidesPayloads() ? CallLog.withoutPayload(failure) : failure));
         }
     }

@@ -166,7 +166,7 @@ final class LeasingSource implements MessageSource {
         if (ending instanceof Assignment.Split) {
             // an aborted job must not run again
             List<HeldMessage> lost = buffer.findLost(messages);
-            lost.forEach(held -> HandlerCall.logLostLease(worker.plan(), held));
+            lost.forEach(held -> HandlerCall.logLostLease(worker.log(), worker.plan(), held));
             // a release would undo the attempt of an expired lease, and the jobs would form the same list again
             buffer.forget(lost);
             buffer.repeatAlone(messages.stream().filter(held -> !lost.contains(held)).toList());

@@ -30,6 +30,8 @@ interface RunningHandler {
     /** Starts up to this number of idle slots. */
     void wake(int most);
 
+    HandlerLog log();
+
     /** Prepares a call. {@code hasTransaction} says whether the current thread has the handler's transaction; null in regular mode. */
     HandlerCall call(List<HeldMessage> messages, CallState state, @Nullable BooleanSupplier hasTransaction);
 }

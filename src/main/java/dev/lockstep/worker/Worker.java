@@ -166,6 +166,7 @@ final class Worker implements RunningHandler {
         overdue.noteBlocked(slots.stream().filter(Slot::isBlocked).count(), plan);
         activity.warnOfLongCalls(System.nanoTime(),
             (text, stack) -> LOG.log(System.Logger.Level.WARNING, LogText.of("Handler " + plan.name() + ", " + text), stack));
+        log().catchUp(plan);
         undeployment.refresh();
         if (buffer.hasStale()) {
             services.threads().execute(releases::releaseStale);
@@ -213,6 +214,11 @@ final class Worker implements RunningHandler {
         return new HandlerCall(handler, application, plan, messages, state, services.calls(),
             new CallContext.Signals(() -> !isWorking(), () -> messages.stream().anyMatch(buffer::isLost), hasTransaction), activity,
             undeployment);
+    }
+
+    @Override
+    public HandlerLog log() {
+        return activity.log();
     }
 
     HandlerActivity.Report report() {

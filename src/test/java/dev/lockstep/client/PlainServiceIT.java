@@ -139,7 +139,7 @@ class PlainServiceIT {
     @Test
     void needsNoModuleForSqlAndLogsADeadLetter() throws IOException {
         assertPrints(run(Busy.class, "--limit-modules=java.net.http,java.logging"), "handled: true",
-            "WARNING: Message m-1 of queue " + queue + " is a dead letter after attempt 1: ", ", caused by com.fasterxml");
+            "SEVERE: Message m-1 of queue " + queue + " is a dead letter after attempt 1: ", ", caused by com.fasterxml");
     }
 
     @Test

@@ -10,19 +10,25 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.TokensAndCells;
+import dev.lockstep.worker.mapping.FailsOnce;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a search of the server's log finds for a job that has failed once, and then succeeded. */
+/** What a search of the server's log finds for a job that has failed. */
 class LoggedFailuresIT {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern LEFT_OUT = Pattern.compile("(\\d+) lines about");
 
     private final ServerProcess server = TokensAndCells.server();
 
@@ -48,6 +54,25 @@ class LoggedFailuresIT {
 
         assertHas(entriesWith(id).get(1).path("stackTrace").asText(), "FailsOnce.onMessage", "InvalidFormatException");
         assertFalse(log().contains("pin-of-max"));
+    }
+
+    @Test
+    void aDeadLetterIsAnErrorThatNeitherRetriesNorOtherHandlersCrowdOut() throws IOException {
+        new Broker(server.http().withToken(TokensAndCells.adminToken())).push(IntStream.range(0, 80).boxed().flatMap(n -> Stream.of(
+            Broker.item("fails-often", "p" + n, (n % 10 == 9 ? "dead-" : "retried-") + n, 7),
+            Broker.item("fails-for-good", "p" + n, "dead-" + n, 7))).toList());
+
+        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertEquals(List.of(8, 72, 80, 0),
+            List.of(told("Often", "ERROR"), told("Often", "WARN"), told("ForGood", "ERROR"), told("ForGood", "WARN"))));
+        assertEquals(8, entriesWith("FailsOnce$Often").stream().filter(entry -> entry.toString().contains("is a dead letter")).count());
+    }
+
+    /** The calls of a handler that the log has at a level, as lines or as counts of omitted ones. */
+    private int told(String handler, String level) throws IOException {
+        return entriesWith("Handler " + FailsOnce.class.getName() + "$" + handler).stream()
+            .filter(entry -> entry.get("level").asText().startsWith(level)).map(entry -> entry.get("message").asText())
+            .mapToInt(line -> (line.contains("message id") ? 1 : 0)
+                + LEFT_OUT.matcher(line).results().mapToInt(count -> Integer.parseInt(count.group(1))).sum()).sum();
     }
 
     private String pushAndAwait(String queue, Object payload) {

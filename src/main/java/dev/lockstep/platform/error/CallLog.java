@@ -7,12 +7,13 @@ import java.util.IdentityHashMap;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the lines about failed calls of handlers. A handler that fails for every message must not fill the disk. */
+/** Writes the lines about failed calls of a handler. One that fails for every message must not fill the disk. */
 @NullMarked
 public final class CallLog {
     private static final int MAX_LINES_PER_SECOND = 10;
@@ -45,6 +46,19 @@ public final class CallLog {
         long missing = takeLeftOut();
         log.log(level, LogText.of(text) + " (message id " + messageId
             + (missing == 0 ? ")" : "; " + missing + " lines about other calls were left out)"), failure);
+    }
+
+    /** Writes the number of lines that were left out, if there are any. */
+    public void writeLeftOut(Level level, LongFunction<String> text) {
+        long missing = takeLeftOut();
+        if (missing > 0) {
+            log.log(level, LogText.of(text.apply(missing)));
+        }
+    }
+
+    /** Whether no line has been asked for in this second, so that none will tell of those that were left out. */
+    public synchronized boolean isQuiet() {
+        return TimeUnit.NANOSECONDS.toSeconds(nanoTime.getAsLong()) != second;
     }
 
     private synchronized long takeLeftOut() {

@@ -105,4 +105,22 @@ public abstract class FailsOnce implements MessageHandler<Message> {
         retry = @Retry(delayMillis = 1))
     public static class Regular extends FailsOnce {
     }
+
+    /** Gives a job up if its id says so. */
+    public abstract static class GivesUp extends FailsOnce {
+        @Override
+        public HandlerResult onMessage(Message message, HandlerContext context) {
+            return message.transactionId().startsWith("dead") ? HandlerResult.deadLetter("no account") : super.onMessage(message, context);
+        }
+    }
+
+    @ApplicationScoped
+    @QueueHandler(queue = "fails-often", group = "g", subscription = Subscribe.ALL, concurrency = 1, retry = @Retry(delayMillis = 1))
+    public static class Often extends GivesUp {
+    }
+
+    @ApplicationScoped
+    @QueueHandler(queue = "fails-for-good", group = "g", subscription = Subscribe.ALL, concurrency = 1)
+    public static class ForGood extends GivesUp {
+    }
 }
