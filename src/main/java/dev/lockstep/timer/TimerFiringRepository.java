@@ -22,6 +22,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -213,7 +214,9 @@ public class TimerFiringRepository extends PipelineRepository {
             : decrypted.isPresent() ? Encryption.ALWAYS : Encryption.DONE;
         return new DueTimer(tenant, key, partition, row.getString("transaction_id"), messageId, decrypted.orElse(stored), encryption,
             MessageAttributes.of(row.getString("producer_sub"), row.getString("headers"),
-                Optional.ofNullable(row.getString("trace_context")).flatMap(parent -> TraceContext.of(parent, "")).orElse(null)),
+                // the SQL function stores its option unchecked
+                Optional.ofNullable(TraceContext.ofText(row.getString("trace_context")))
+                    .flatMap(trace -> TraceContext.of(trace.traceparent(), Objects.toString(trace.tracestate(), ""))).orElse(null)),
             row.getInt("attempts"), row.getLong("late_micros"));
     }
 

@@ -11,6 +11,7 @@ import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.security.PayloadCipher;
+import dev.lockstep.platform.trace.TraceContext;
 import dev.lockstep.platform.upgrade.OlderFormat;
 import dev.lockstep.platform.upgrade.OlderNodes;
 import dev.lockstep.step.StepResult.TimerSet;
@@ -35,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,17 +62,19 @@ public class TimerRepository extends PipelineRepository {
      */
     private static final String SCHEDULE = """
         insert into lockstep.timer as t (tenant, queue_name, timer_key, partition_name, deliver_at, due_at, transaction_id, message_id, payload,
-            encrypted, headers, producer_sub, created_at, updated_at, waits_for)
+            encrypted, headers, producer_sub, created_at, updated_at, waits_for, trace_context)
         select ?::uuid, a.queue_name, a.timer_key, a.partition_name, a.at::timestamptz, a.at::timestamptz, a.transaction_id, a.message_id,
-            a.payload, a.encrypted, a.headers, ?::text, a.created_at::timestamptz, ?::timestamptz, a.waits_for::jsonb
-        from unnest(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
-            as a (queue_name, timer_key, partition_name, at, transaction_id, message_id, payload, encrypted, headers, created_at, waits_for)
+            a.payload, a.encrypted, a.headers, ?::text, a.created_at::timestamptz, ?::timestamptz, a.waits_for::jsonb, a.trace_context
+        from unnest(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+            as a (queue_name, timer_key, partition_name, at, transaction_id, message_id, payload, encrypted, headers, created_at, waits_for,
+                trace_context)
         order by a.queue_name collate "C", a.timer_key collate "C"
         on conflict (tenant, queue_name, timer_key) do update
         set partition_name = excluded.partition_name, deliver_at = excluded.deliver_at, due_at = excluded.due_at,
             transaction_id = excluded.transaction_id, message_id = excluded.message_id, payload = excluded.payload,
             encrypted = excluded.encrypted, producer_sub = excluded.producer_sub, attempts = 0, last_error = null,
-            headers = excluded.headers, updated_at = excluded.updated_at, waits_for = excluded.waits_for, trace_context = null
+            headers = excluded.headers, updated_at = excluded.updated_at, waits_for = excluded.waits_for,
+            trace_context = excluded.trace_context
         where t.created_at = excluded.created_at""";
 
     /** The message keeps its id, to which its payload may be encrypted. */
@@ -111,7 +115,7 @@ public class TimerRepository extends PipelineRepository {
     private DeferredIndexes indexes;
 
     /** A timer with its payload as it is stored, and the id of its message, to which encryption binds it. */
-    private record Scheduled(Schedule timer, Instant deliverAt, UUID messageId, byte[] payload, boolean isEncrypted) {
+    private record Scheduled(Schedule timer, Instant deliverAt, UUID messageId, byte[] payload, boolean isEncrypted, TraceContext trace) {
     }
 
     private record Locked(TimerKey key, Stored stored, Instant now) {
@@ -151,9 +155,11 @@ public class TimerRepository extends PipelineRepository {
      * Adds the statements that schedule and cancel timers. After the commit the clock of this server knows when the first one is due.
      *
      * @param pipeline should be empty, so that a native query tells the count of the first statement; if not, it costs a round trip
+     * @param traces gives the trace that the message of a timer continues, or null
      * @return one result for each timer, in order. It must be asked for once the pipeline has run, in the same transaction.
      */
-    public Supplier<List<TimerSet>> write(Pipeline pipeline, Caller caller, List<Timer> timers, TimerState state) {
+    public Supplier<List<TimerSet>> write(Pipeline pipeline, Caller caller, List<Timer> timers, TimerState state,
+                                          Function<Timer, TraceContext> traces) {
         if (schedules(timers).anyMatch(schedule -> !schedule.headers().isEmpty())) {
             olderNodes.requireNone(OlderFormat.TWO, "headers");
         }
@@ -163,7 +169,7 @@ public class TimerRepository extends PipelineRepository {
         }
         // timers that are due at once fire in this order, and then their ids, which are created in it too, need no later created_at
         List<Scheduled> scheduled = schedules(timers).sorted(Comparator.comparing(Timer::queue).thenComparing(Timer::timerKey))
-            .map(schedule -> scheduled(caller.tenant(), schedule, state)).toList();
+            .map(schedule -> scheduled(caller.tenant(), schedule, state, traces.apply(schedule))).toList();
         Rows<Void> written = schedule(pipeline, caller, scheduled, state);
         TimerFiringRepository.delete(pipeline, caller.tenant(), timers.stream().filter(timer -> timer.type() == Timer.Type.CANCEL)
             .map(TimerKey::of).filter(state.stored()::containsKey).toList());
@@ -202,16 +208,17 @@ public class TimerRepository extends PipelineRepository {
             SqlArray.uuids(all, Scheduled::messageId), SqlArray.bytes(all, Scheduled::payload), SqlArray.booleans(all, Scheduled::isEncrypted),
             SqlArray.texts(timers, timer -> MessageHeaders.text(timer.headers())), SqlArray.instants(timers,
                 timer -> Optional.ofNullable(state.stored().get(TimerKey.of(timer))).map(Stored::createdAt).orElse(state.now())),
-            SqlArray.texts(timers, timer -> timer.after() == null ? null : timer.after().json()).emptyIfAllNull());
+            SqlArray.texts(timers, timer -> timer.after() == null ? null : timer.after().json()).emptyIfAllNull(),
+            SqlArray.texts(all, one -> one.trace() == null ? null : one.trace().text()).emptyIfAllNull());
     }
 
-    private Scheduled scheduled(UUID tenant, Schedule timer, TimerState state) {
+    private Scheduled scheduled(UUID tenant, Schedule timer, TimerState state, TraceContext trace) {
         UUID messageId = MessageIds.ahead(micros(timer.delay()));
         Instant wanted = state.now().plus(micros(timer.delay()), ChronoUnit.MICROS);
         Optional<String> encrypted = !state.encryptingQueues().contains(timer.queue()) ? Optional.empty()
             : cipher.encrypt(timer.payload(), new PayloadCipher.Place(tenant, timer.queue(), timer.partition(), messageId));
         return new Scheduled(timer, wanted.isAfter(LATEST) ? LATEST : wanted, messageId,
-            encrypted.map(envelope -> envelope.getBytes(StandardCharsets.UTF_8)).orElseGet(timer::payload), encrypted.isPresent());
+            encrypted.map(envelope -> envelope.getBytes(StandardCharsets.UTF_8)).orElseGet(timer::payload), encrypted.isPresent(), trace);
     }
 
     /** Rounded, and cut to what a timestamp can hold. */

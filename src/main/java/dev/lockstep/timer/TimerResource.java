@@ -30,6 +30,7 @@ import dev.lockstep.platform.security.QueueFrom;
 import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import dev.lockstep.platform.security.Right;
+import dev.lockstep.platform.trace.TraceContext;
 import dev.lockstep.step.Timer;
 import dev.lockstep.timer.TimerRepository.Upcoming;
 import jakarta.enterprise.context.RequestScoped;
@@ -42,6 +43,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
@@ -139,7 +141,7 @@ public class TimerResource {
     @POST
     @RequiredLevel(AccessLevel.WRITE_ONLY)
     @QueueFrom(Source.CODE)
-    public Response apply(byte[] body) {
+    public Response apply(@Context HttpHeaders headers, byte[] body) {
         try {
             List<Timer> timers = TimerParser.parse(elements(body), TimerParser.Limits.of(settings));
             caller.rights().requireTimers(timers);
@@ -148,8 +150,9 @@ public class TimerResource {
                 calls.check(key, () -> switches.require(Switch.TIMERS_SCHEDULE));
             }
             warnings.add(caller.get().tenant(), timers, List.of());
+            TraceContext trace = TraceContext.of(headers).orElse(null);
             return Response.ok(commit(key, timers.stream().map(timer -> new TimerKey(timer.queue(), timer.timerKey())).toList(),
-                () -> new Results(service.apply(caller.get(), timers).stream().map(TimerResponse::of).toList()))).build();
+                () -> new Results(service.apply(caller.get(), timers, trace).stream().map(TimerResponse::of).toList()))).build();
         } catch (LimitRefusal refusal) {
             return ErrorResponse.of(refusal.code(), refusal.getMessage());
         } catch (Refusal refusal) {
@@ -216,7 +219,7 @@ public class TimerResource {
     public TimerResponse cancel(@Context UriInfo uri, @QueryParam("txn") String txn) {
         TimerKey key = permitted(Right.OPERATE, uri);
         List<Timer> cancel = List.of(new Timer.Cancel(key.queue(), key.timerKey(), txn));
-        return commit(idempotencyKey(null), List.of(key), () -> TimerResponse.of(service.apply(caller.get(), cancel).get(0)));
+        return commit(idempotencyKey(null), List.of(key), () -> TimerResponse.of(service.apply(caller.get(), cancel, null).get(0)));
     }
 
     /** Reads a timer. */

@@ -3,6 +3,7 @@ package dev.lockstep.timer;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.security.Caller;
+import dev.lockstep.platform.trace.TraceContext;
 import dev.lockstep.step.StepResult.TimerSet;
 import dev.lockstep.step.Timer;
 import dev.lockstep.storage.Storage;
@@ -32,10 +33,11 @@ public class TimerService {
     /**
      * Applies all timers of a call or none, in the current transaction if there is one.
      *
+     * @param trace the trace that their messages continue, or null
      * @return one result for each timer, in order
      * @throws Refusal timers_encrypted_conflict
      */
-    public List<TimerSet> apply(Caller caller, List<Timer> timers) {
+    public List<TimerSet> apply(Caller caller, List<Timer> timers, TraceContext trace) {
         if (timers.isEmpty()) {
             return List.of();
         }
@@ -47,6 +49,6 @@ public class TimerService {
         if (timers.stream().anyMatch(Timer.Schedule.class::isInstance)) {
             storage.requireRoom();
         }
-        return repository.runAlone(write -> repository.write(write, caller, timers, state)).get();
+        return repository.runAlone(write -> repository.write(write, caller, timers, state, any -> trace)).get();
     }
 }

@@ -38,29 +38,29 @@ import java.util.stream.Stream;
  * @param handler null unless the step is that of a handler
  * @param isAtCommit whether a Java caller has left the step for the commit of its transaction
  * @param rights of the caller's token, for the acks
+ * @param trace the trace that the pushed messages and the timers continue, or null
  */
 public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage> messages, StepPop pop, IdempotencyKey key,
-                       HandlerPart handler, boolean isAtCommit, CallRights rights) implements KeyedCall<Outcome> {
+                       HandlerPart handler, boolean isAtCommit, CallRights rights, TraceContext trace) implements KeyedCall<Outcome> {
     /** A batch does not make a larger step cheaper. */
     static final int MAX_BATCHED_PARTS = 40;
     static final int MAX_BATCHED_CHARACTERS = 65_536;
 
-    /** @param trace the trace that the pushed messages continue, or null */
     public static StepCall of(Caller caller, Step step, TraceContext trace) {
         List<NewMessage> messages = parts(step, Push.class, push -> NewMessage.of(push, caller.producerSub(), trace));
-        return new StepCall(caller, step, acks(step), messages, null, null, null, false, CallRights.UNRESTRICTED);
+        return new StepCall(caller, step, acks(step), messages, null, null, null, false, CallRights.UNRESTRICTED, trace);
     }
 
     StepCall with(StepPop next) {
-        return new StepCall(caller, step, acks, messages, next, key, handler, isAtCommit, rights);
+        return new StepCall(caller, step, acks, messages, next, key, handler, isAtCommit, rights, trace);
     }
 
     StepCall with(IdempotencyKey newKey) {
-        return new StepCall(caller, step, acks, messages, pop, newKey, handler, isAtCommit, rights);
+        return new StepCall(caller, step, acks, messages, pop, newKey, handler, isAtCommit, rights, trace);
     }
 
     public StepCall with(HandlerPart part) {
-        return new StepCall(caller, step, acks, messages, pop, key, part, isAtCommit, rights);
+        return new StepCall(caller, step, acks, messages, pop, key, part, isAtCommit, rights, trace);
     }
 
     /** The completed messages of a transactional handler. */
@@ -74,11 +74,11 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
     }
 
     StepCall with(CallRights restricted) {
-        return new StepCall(caller, step, acks, messages, pop, key, handler, isAtCommit, restricted);
+        return new StepCall(caller, step, acks, messages, pop, key, handler, isAtCommit, restricted, trace);
     }
 
     StepCall atCommit() {
-        return new StepCall(caller, step, acks, messages, pop, key, handler, true, rights);
+        return new StepCall(caller, step, acks, messages, pop, key, handler, true, rights, trace);
     }
 
     /**

@@ -20,6 +20,7 @@ import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.idempotency.IdempotentCalls;
 import dev.lockstep.platform.security.Caller;
+import dev.lockstep.platform.trace.TraceContext;
 import dev.lockstep.platform.wake.AfterCommit;
 import dev.lockstep.pop.PopCall;
 import dev.lockstep.pop.PopService;
@@ -35,6 +36,7 @@ import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -156,6 +158,13 @@ public class StepService {
         return decision;
     }
 
+    /** Each step of a batch has its own trace. */
+    private static Map<Timer, TraceContext> tracesOfTimers(List<StepCall> calls) {
+        Map<Timer, TraceContext> traces = new IdentityHashMap<>();
+        calls.forEach(call -> call.step().timers().forEach(timer -> traces.put(timer, call.trace())));
+        return traces;
+    }
+
     private static boolean acks(StepCall call, State state, String queue) {
         return call.held().stream().anyMatch(held -> held.message().queue().equals(queue))
             || call.acks().stream().anyMatch(ack -> state.cursors().partitions().get(ack.partitionId()).queue().equals(queue));
@@ -182,7 +191,8 @@ public class StepService {
         Caller caller = (calls.isEmpty() ? left : calls).get(0).caller();
         Pipeline pipeline = new Pipeline();
         List<Timer> allTimers = StepRepository.all(calls, call -> call.step().timers());
-        Supplier<List<TimerSet>> timersSet = allTimers.isEmpty() ? List::of : timers.write(pipeline, caller, allTimers, state.timers());
+        Supplier<List<TimerSet>> timersSet = allTimers.isEmpty() ? List::of
+            : timers.write(pipeline, caller, allTimers, state.timers(), tracesOfTimers(calls)::get);
         kv.unlock(pipeline, caller.tenant(), StepRepository.all(left, call -> call.step().keys()), state.keys());
         List<KvDecision> keys = decisions.stream().map(StepDecision::keys).filter(Objects::nonNull).toList();
         kv.write(pipeline, caller.tenant(), state.keys(), keys);

@@ -93,6 +93,11 @@ class AttributeRoutesIT extends AbstractDetourIT {
             return json(Map.of("queue", queue.name(), "payload", name()));
         }
 
+        Map<String, Object> timer(TestQueue queue, long delayMillis) {
+            return json(Map.of("op", "schedule", "queue", queue.name(), "timerKey", name(), "txn", name(), "delayMs", delayMillis,
+                "payload", Base64.getEncoder().encodeToString(Json.write(name()).getBytes(StandardCharsets.UTF_8))));
+        }
+
         Map<String, String> trace() {
             return components.contains(TRACE) ? Map.of("traceparent", TRACEPARENT) : Map.of();
         }
@@ -230,11 +235,33 @@ class AttributeRoutesIT extends AbstractDetourIT {
     @Test
     void aTimer() throws Exception {
         TestQueue queue = known();
-        List<Sample> samples = samples(with(TIMER_LACKS, PRODUCER, TRACE));
-        samples.forEach(one -> call("POST", "/api/v1/timers", List.of(one.json(Map.of("op", "schedule", "queue", queue.name(),
-            "timerKey", one.name(), "txn", one.name(), "delayMs", 0,
-            "payload", Base64.getEncoder().encodeToString(Json.write(one.name()).getBytes(StandardCharsets.UTF_8))))), one));
+        List<Sample> samples = samples(with(TIMER_LACKS, PRODUCER));
+        samples.forEach(one -> call("POST", "/api/v1/timers", List.of(one.timer(queue, 0)), one));
         assertStored(queue, samples, NONE);
+    }
+
+    @Test
+    void aTimerInAStep() throws Exception {
+        TestQueue queue = known();
+        List<Sample> samples = samples(with(TIMER_LACKS, PRODUCER));
+        samples.forEach(one -> call("POST", "/api/v1/transaction", Map.of("timers", List.of(one.timer(queue, 0))), one));
+        assertStored(queue, samples, NONE);
+    }
+
+    @Test
+    void aTimerThatIsSetAgainHasTheTraceOfTheLastCall() throws Exception {
+        TestQueue queue = known();
+        Sample traced = Sample.named(TRACE);
+        Sample plain = Sample.named("headers");
+        for (Sample one : List.of(traced, plain)) {
+            http.send("POST", "/api/v1/timers", List.of(one.timer(queue, 3_600_000)), Map.of("traceparent", TRACEPARENT.replace('4', '5')));
+        }
+
+        http.send("POST", "/api/v1/timers", List.of(traced.timer(queue, 0)), Map.of("traceparent", TRACEPARENT, "tracestate", "shop=1"));
+        call("POST", "/api/v1/timers", List.of(plain.timer(queue, 0)), plain);
+
+        await().until(() -> meets(queue, traced, "m.trace_context = '" + TRACEPARENT + "\nshop=1'"));
+        await().until(() -> meets(queue, plain, "m.trace_context is null"));
     }
 
     @Test

@@ -138,4 +138,17 @@ class HandlerStepIT {
         assertEquals(List.of(), messages.push("push:" + name + "|completed").awaitSettled(1).deadLetters());
         assertEquals(List.of("first"), broker.drain(name).stream().map(message -> message.get("data").asText()).toList());
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"scripted", "regular"})
+    void aTimerContinuesTheTraceOfTheHandledMessage(String queue) {
+        String trace = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
+        ScriptedMessages messages = ScriptedMessages.of(broker, database, queue);
+        broker.http().send("POST", "/api/v1/push", Map.of("items", List.of(Broker.item(queue, messages.partition(), name,
+            Map.of("attempts", List.of(List.of("timer:" + name, "completed")))))), Map.of("traceparent", trace));
+
+        messages.awaitSettled(1);
+
+        assertEquals(trace, database.text("select trace_context from lockstep.timer where queue_name = ?", name));
+    }
 }
