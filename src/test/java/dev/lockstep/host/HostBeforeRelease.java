@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.lockstep.testing.Management;
 import dev.lockstep.testing.ServerProcess;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
@@ -96,5 +97,22 @@ class HostBeforeRelease {
     void hugeJsonDoesNotEndTheNode() {
         new StockComparison(StockComparison.Server.ARCHIVE, VISITOR, SERVER.log()).assertLimitsJson(12_000_000);
         assertEquals(200, SERVER.http().get("/health").status());
+    }
+
+    @Test
+    @Order(6)
+    void theCommandOfTheManualTurnsTheErrorsAboutFailedBeansOff() throws IOException {
+        long before = errorsAfterAFailedBean();
+        assertEquals(before + 1, errorsAfterAFailedBean());
+
+        SERVER.administer(Files.readAllLines(Path.of("docs/troubleshooting.md")).stream().filter(line -> line.startsWith("/subsystem=ejb3"))
+            .findFirst().orElseThrow());
+
+        assertEquals(before + 1, errorsAfterAFailedBean());
+    }
+
+    private static long errorsAfterAFailedBean() throws IOException {
+        assertEquals("204", VISITOR.get("/shop/api/fail/caught"));
+        return Files.readAllLines(SERVER.log(), StandardCharsets.ISO_8859_1).stream().filter(line -> line.contains("WFLYEJB0034")).count();
     }
 }

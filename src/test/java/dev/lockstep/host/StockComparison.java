@@ -90,7 +90,20 @@ public final class StockComparison {
             () -> assertEquals(refusal, visitor.post(BYTES, "", Visitor.zeros(limit + 1))),
             () -> assertEquals("413", visitor.post(BYTES, json, Visitor.chunkedZeros(63_000_000)).split(" ")[0]),
             () -> assertEquals(refusal, visitor.post("/shop/json", json, BodyPublishers.ofByteArray(huge))),
-            () -> assertEquals("200 2", visitor.post("/shop/json", json, BodyPublishers.ofString("[{}, {}]"))));
+            () -> assertEquals("200 2", visitor.post("/shop/json", json, BodyPublishers.ofString("[{}, {}]"))),
+            () -> assertLogsNoStackForChunkedJson(limit));
+    }
+
+    private void assertLogsNoStackForChunkedJson(int limit) throws IOException, InterruptedException {
+        byte[] blanks = ("[" + " ".repeat(limit) + "]").getBytes(StandardCharsets.US_ASCII);
+        for (String path : List.of("/shop/json", BYTES.replace("bytes", "list"))) {
+            assertEquals("413", visitor.post(path, "application/json", BodyPublishers.ofByteArrays(List.of(blanks))).split(" ")[0], path);
+        }
+        assertEquals("500", visitor.post("/shop/json", "application/json", BodyPublishers.ofString("[}")).split(" ")[0]);
+
+        awaitLogged("(LOCKSTEP_APPLICATION_MAX_JSON_BYTES). This is logged only once", "JsonParsingException");
+        assertEquals(List.of(), Files.readAllLines(log, StandardCharsets.ISO_8859_1).stream()
+            .filter(line -> line.contains("RequestTooBigException")).toList());
     }
 
     private void assertAnswers(String expected, String target) throws IOException {

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** The limits for the bodies of applications. JSON has a lower one, because its tree takes many times its length in the heap. */
 @NullMarked
 record BodyLimits(Limit general, Limit json) {
+    static final String TOO_LONG = "The body is longer than ";
     private static final long DEFAULT = 64L << 20;
     /** That of a stock listener. */
     private static final long LEAST_FOR_JSON = 10L << 20;
@@ -16,7 +17,7 @@ record BodyLimits(Limit general, Limit json) {
     /** @param setting that raises it */
     record Limit(long bytes, String setting) {
         String refusal() {
-            return "The body is longer than " + bytes + " bytes (" + setting + ")";
+            return TOO_LONG + bytes + " bytes (" + setting + ")";
         }
     }
 

@@ -39,6 +39,7 @@ final class SharedListener implements DeploymentUnitProcessor {
 
     @Override
     public void deploy(DeploymentPhaseContext phase) {
+        RefusedBodyFilter.install();
         DeploymentUnit unit = phase.getDeploymentUnit();
         unit.addToAttachmentList(Attachments.WEB_DEPENDENCIES, DecodingHosts.NAME);
         List<PredicatedHandler> rules = unit.getAttachment(UndertowHandlersDeploymentProcessor.PREDICATED_HANDLERS);

@@ -8,6 +8,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Application;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,12 @@ public class Api extends Application {
         @Path("bytes")
         public String length(byte[] body) {
             return Integer.toString(body.length);
+        }
+
+        @POST
+        @Path("list")
+        public String size(List<Object> body) {
+            return Integer.toString(body.size());
         }
     }
 }
