@@ -92,9 +92,9 @@ export function view({ attention: verdict, activity, backlogs, all, history }, {
         ${command(curl('GET', 'api/v1/pop/queue/orders?consumerGroup=billing&subscriptionMode=all&autoAck=true'))}</div>`
   }
   const start = new Date(activity.from).getTime()
-  // the newest minute isn't over
-  const recent = activity.settled.slice(-1 - RATE_MINUTES, -1)
-  const rate = Math.round(recent.reduce((sum, value) => sum + value, 0) / Math.max(1, recent.length))
+  // as in the table: the full minutes, and the one that has begun
+  const minutes = RATE_MINUTES + Date.parse(activity.capturedAt) % 60_000 / 60_000
+  const rate = Math.round(activity.settled.slice(-1 - RATE_MINUTES).reduce((sum, value) => sum + value, 0) / minutes * 10) / 10
   return html`
     <header class="verdict"><span class="seal ${urgent ? 'bad' : total ? 'warn' : 'good'}">${mark(urgent ? 'urgent' : total ? 'notice' : 'ok')}</span>
       <div><h1 tabindex="-1">${urgent ? `${count(urgent, 'problem needs', 'problems need')} attention` : total ? 'Nothing urgent' : 'No problems'}</h1>

@@ -23,8 +23,8 @@ import org.jspecify.annotations.NullMarked;
  * If you seek a group back to run a dead job again, or delete that group, delete the dead letter too. Otherwise the job is still reported
  * as dead.
  *
- * <p>Depth, lag and {@code maxBacklog} may count a cancelled job until the group has passed it. A job that one group has completed can be
- * cancelled after a replay for all groups, but not after a replay for the failed group alone.
+ * <p>Depth, lag and {@code maxBacklog} do not count cancelled jobs. A job that one group has completed can be cancelled after a replay for
+ * all groups, but not after a replay for the failed group alone.
  */
 @NullMarked
 public interface Jobs {

@@ -90,7 +90,8 @@ public final class PushItemParser {
     }
 
     private static void warnOfEarlyExpiry(Push push, String where) {
-        if (push.ttl() != null && push.ttl().compareTo(push.delay()) <= 0) {
+        // a delay of a millisecond is how a JMS send that has expired before its commit is kept from consumers
+        if (push.ttl() != null && push.ttl().compareTo(push.delay()) <= 0 && push.delay().toMillis() > 1) {
             Warnings.addOrLog("ttlMs of " + where + " counts from the push, so the message expires before its delayMs has ended");
         }
     }

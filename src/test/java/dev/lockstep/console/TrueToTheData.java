@@ -266,4 +266,19 @@ interface TrueToTheData {
         browser().leave();
         broker.http().delete("/api/v1/resources/queues/" + queue.name());
     }
+
+    /** The server divides by five full minutes and the one that has begun. */
+    @Test
+    default void theOverviewCountsTheCurrentMinuteAsItsTableDoes() {
+        browser().open("#/");
+        assertEquals("20", browser().run("""
+            return (async () => {
+              const [{ view }, { render }] = await Promise.all([import('/ui/overview.js'), import('/ui/lib/lit-html.js')])
+              const capturedAt = '2027-01-01T10:59:30.000Z', minutes = [...Array(59).fill(0), 110], page = document.createElement('div')
+              render(view({ attention: { items: [], capturedAt, total: 0, urgent: 0 }, backlogs: { total: 1, queues: [], capturedAt },
+                activity: { capturedAt, from: '2027-01-01T10:00:00.000Z', pushed: minutes, settled: minutes, waiting: 0, deadLetters: 0 }
+              }, { me: {} }), page)
+              return page.querySelectorAll('.tile b')[1].textContent
+            })()"""));
+    }
 }

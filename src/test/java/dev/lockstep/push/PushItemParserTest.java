@@ -7,11 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.lockstep.jms.broker.PendingSend;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.LimitRefusal;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.step.Json;
 import dev.lockstep.step.Push;
+import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -135,5 +139,18 @@ class PushItemParserTest {
     void countsTheNameOfTheDefaultPartition() {
         assertEquals(404, parse("{'queue':'" + "q".repeat(404) + "','payload':1}").queue().length());
         beyondLimit(ErrorCode.NAME_TOO_LONG, "{'queue':'" + "q".repeat(405) + "','payload':1}");
+    }
+
+    @Test
+    void aJmsSendThatExpiresBeforeItsCommitIsWarnedOfNoDelayThatItLacks() {
+        Push sent = Push.to("q", 1).ttl(Duration.ofSeconds(1));
+
+        assertEquals(List.of(), warningsAfterTwoSeconds(sent));
+        assertEquals(1, warningsAfterTwoSeconds(sent.delay(Duration.ofHours(1))).size());
+    }
+
+    private static List<String> warningsAfterTwoSeconds(Push sent) {
+        Push atCommit = PendingSend.pushes(List.of(new PendingSend(sent, System.nanoTime() - Duration.ofSeconds(2).toNanos()))).get(0);
+        return Warnings.of(() -> new PushItemParser(ErrorCode.BAD_BODY).check(atCommit, "item at index 0"));
     }
 }
