@@ -415,6 +415,8 @@ paths:
         the timer is deleted in the same transaction. The queue does not have to exist.
       parameters:
         - {$ref: '#/components/parameters/header.Idempotency-Key'}
+        - {$ref: '#/components/parameters/header.traceparent'}
+        - {$ref: '#/components/parameters/header.tracestate'}
       requestBody: {$ref: '#/components/requestBodies/Timers'}
       responses:
         '200': {$ref: '#/components/responses/Timers'}
@@ -1022,8 +1024,8 @@ paths:
               type: object
               required: [where]
               properties:
-                where: {type: [string, array], description: 'A filter as groups have them, with at least one condition. Numbers are compared exactly'}
-                dryRun: {type: boolean, default: false, description: Whether to count only}
+                where: {type: [string, array], description: 'A filter as groups have them, with at least one condition. Numbers are compared exactly, and `properties.<name>` reads a JMS property'}
+                dryRun: {type: boolean, default: false, description: Whether only to count and show jobs}
                 limit: {type: integer, minimum: 1, maximum: 1000, default: 1000, description: The most jobs that this page cancels}
                 after: {type: string, description: The `next` of the page before}
               additionalProperties: false
@@ -3142,7 +3144,19 @@ components:
               unreadable: {type: integer, description: 'Messages whose payload the filter needs, and no key decrypts. They stay'}
               dryRun: {type: boolean}
               next: {type: string, description: What the next call sends as `after`; absent at the end}
-          example: {cancelled: 940, running: 4, finished: 0, unreadable: 0, dryRun: true}
+              preview:
+                type: array
+                description: Only in a dry run; the first five jobs that this page would cancel
+                items:
+                  type: object
+                  required: [transactionId, partition, data, payloadAvailable]
+                  properties:
+                    transactionId: {type: string}
+                    partition: {type: string}
+                    data: {description: 'The payload; null if it is hidden, or stored in more than 256 KiB'}
+                    payloadAvailable: {type: boolean}
+          example: {cancelled: 1, running: 4, finished: 0, unreadable: 0, dryRun: true,
+            preview: [{transactionId: mail-7, partition: Default, data: {template: broken}, payloadAvailable: true}]}
     LeaseEnded:
       description: The lease has ended
       content:

@@ -1,18 +1,20 @@
-// Cancels the jobs of a queue that match a filter: a dry run counts them, the user confirms the number, and a band shows the progress.
+// Cancels the jobs of a queue that match a filter: a dry run counts them and shows the first, the user confirms, and a band shows the progress.
 import { render } from './lib/lit-html.js'
 import { ask } from './actions.js'
 import { call, encode } from './api.js'
 import { dialog, openDialog } from './dialog.js'
 import { count, number } from './format.js'
-import { badge, html, icon, named, nothing, redraw, refresh, tell } from './ui.js'
+import { badge, hidden, html, icon, named, nothing, preview, redraw, refresh, tell } from './ui.js'
 
 /**
  * The pages of one dry run or cancellation, added up.
  *
- * @typedef {{cancelled: number, running: number, finished: number, unreadable: number, next?: string}} Counts
+ * @typedef {{cancelled: number, running: number, finished: number, unreadable: number, next?: string, preview?: object[]}} Counts
  * @typedef {Counts & {queue: string, where: string, dryRun: boolean, state: 'running' | 'stopping' | 'stopped' | 'failed' | 'done',
  *   error?: string, expected?: number}} Walk
  */
+
+const PREVIEWED = 5
 
 /** Why a job is left as it is. */
 const STAYING = {
@@ -34,6 +36,7 @@ const requestOf = ({ queue, where, dryRun, next }) =>
 /** @param {Walk} walk @param {Counts} page */
 function add(walk, page) {
   for (const name of ['cancelled', ...Object.keys(STAYING)]) walk[name] += page[name]
+  walk.preview = [...walk.preview ?? [], ...page.preview ?? []].slice(0, PREVIEWED)
   walk.next = page.next
   if (!page.next) walk.state = 'done'
 }
@@ -65,8 +68,15 @@ const someStay = counts => Object.keys(STAYING).some(name => counts[name])
 const noneFound = counts => someStay(counts) ? html`No job can be cancelled with this filter.${staying(counts)}`
   : 'No unfinished job matches this filter. Check its names and values.'
 
-/** Asks for a filter, and counts its jobs. @param {string} queue @param {boolean} isPaused */
-export function cancelJobs(queue, isPaused) {
+/** The first jobs of a dry run. A node of an earlier release names none. @param {Counts} counts @param {object} me */
+const firstJobs = ({ preview: jobs, cancelled }, me) => jobs.length ? html`
+  ${jobs.length < cancelled ? html`<p>The first ${number(jobs.length)}:</p>` : nothing}
+  <ul class="matches" aria-label="Jobs that will be cancelled">${jobs.map(job => html`<li><span class="code">${named(job.transactionId)}</span>
+    ${job.partition === 'Default' ? nothing : html`<span class="soft">in ${named(job.partition)}</span>`}
+    ${job.payloadAvailable ? preview(job) : hidden(me)}</li>`)}</ul>` : nothing
+
+/** Asks for a filter, and counts its jobs. @param {string} queue @param {boolean} isPaused @param {object} me */
+export function cancelJobs(queue, isPaused, me) {
   /** @type {Walk | undefined} the dry run of the filter that is shown */
   let counting
   const forget = () => {
@@ -84,7 +94,7 @@ export function cancelJobs(queue, isPaused) {
     const mine = counting = walkOf(queue, filters.get(queue), true)
     await follow(mine, draw)
     if (counting !== mine || !dialog.open) return
-    if (mine.state === 'done' && mine.cancelled) confirmCount(mine, isPaused)
+    if (mine.state === 'done' && mine.cancelled) confirmCount(mine, isPaused, me)
     else draw()
   }
   const draw = () => render(html`<form @submit=${start}>
@@ -95,7 +105,7 @@ export function cancelJobs(queue, isPaused) {
       <input id="field-where" class="code" required autocomplete="off" autocapitalize="off" spellcheck="false"
         .value=${filters.get(queue) ?? ''} @input=${change}>
       <small>Such as <code>data.template = 'broken' and headers.release = '2.4'</code>.
-        You can also test <code>partition</code> and <code>transactionId</code>.</small></div>
+        You can also test <code>partition</code>, <code>transactionId</code>, and JMS properties such as <code>properties.customerId</code>.</small></div>
     ${counting?.state === 'failed' ? html`<p class="remark problem" role="alert">Counting failed: ${counting.error}</p>` : nothing}
     <div class="counted" role="status">${counting?.state === 'running' ? `Counting: ${count(counting.cancelled, 'job')} so far…`
       : counting?.state === 'done' ? noneFound(counting) : nothing}</div>
@@ -105,13 +115,14 @@ export function cancelJobs(queue, isPaused) {
   dialog.querySelector('input').focus()
 }
 
-/** @param {Walk} counted @param {boolean} isPaused */
-function confirmCount({ queue, where, cancelled, ...others }, isPaused) {
+/** @param {Walk} counted @param {boolean} isPaused @param {object} me */
+function confirmCount(counted, isPaused, me) {
+  const { queue, where, cancelled, ...others } = counted
   const run = { ...walkOf(queue, where, false), expected: cancelled }
   ask({
     title: html`Cancel ${count(cancelled, 'job')} of ${named(queue)}?`, danger: true, typed: String(cancelled),
     button: `Cancel ${count(cancelled, 'job')}`, dismiss: 'Keep them',
-    text: html`<p id="confirmed-filter"><code>${where}</code></p>
+    text: html`<p id="confirmed-filter"><code>${where}</code></p>${firstJobs(counted, me)}
       <p>No group gets these jobs any more, and they do not become dead letters. Matching jobs that were pushed since the count are
         cancelled too. This cannot be undone. You can stop at any time; closing this tab stops it too.</p>
       ${isPaused ? nothing : html`<p class="warn">The queue is not paused, so its consumers may take some of them first.</p>`}

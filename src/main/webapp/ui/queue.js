@@ -152,7 +152,7 @@ export function view(data, { path: [, name], query, me }) {
   return html`${heading(named(name), {
     above: html`<a href=${to(['queues'])}>Queues</a>`, beside: html`${figures ? badge(figures.state) : nothing}${kindOf(data.kind)}`,
     actions: html`${me.mayOperate ? html`<button @click=${() => push(name, isWork)}>Push a message…</button>${isPaused ? nothing : html`<button @click=${() => pause({ queue: name }, chosenGroup(counts).waiting)}>${icon('pause')}Pause the queue…</button>`}` : nothing}
-      ${me.mayAdminister ? html`<button class="danger-text" ?disabled=${isCancelling(name)} @click=${() => cancelJobs(name, isPaused)}>Cancel jobs…</button>
+      ${me.mayAdminister ? html`<button class="danger-text" ?disabled=${isCancelling(name)} @click=${() => cancelJobs(name, isPaused, me)}>Cancel jobs…</button>
         <button class="danger-text" @click=${() => purge(name)}>Purge…</button>
         <button class="danger-text" @click=${() => remove(name)}>Delete…</button>` : nothing}`
   })}

@@ -15,6 +15,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record FieldCondition(String field, Operator operator, JsonNode operand, Purpose purpose) {
     static final String HEADERS = "headers.";
+    static final String PROPERTIES = "properties.";
 
     /** The first spelling is the one that responses show. */
     enum Operator {
@@ -43,7 +44,7 @@ record FieldCondition(String field, Operator operator, JsonNode operand, Purpose
 
     /** Whether a field that is always a string is compared with something else. */
     boolean mixesTypes() {
-        return !readsPayload() && operator != Operator.EXISTS
+        return !readsPayload() && !field.startsWith(PROPERTIES) && operator != Operator.EXISTS
             && !(operator == Operator.IN ? FilterValues.elements(operand) : Stream.of(operand)).allMatch(JsonNode::isTextual);
     }
 
@@ -53,6 +54,9 @@ record FieldCondition(String field, Operator operator, JsonNode operand, Purpose
             List<String> steps = List.of(field.split("\\."));
             // to pass over a payload that cannot be decrypted might lose a match for good
             return payload == null || holdsFor(FilterValues.at(payload, steps.subList(1, steps.size())));
+        }
+        if (field.startsWith(PROPERTIES)) {
+            return holdsFor(JmsProperties.read(message, field.substring(PROPERTIES.length())));
         }
         String text = switch (field) {
             case "queue" -> message.queue();

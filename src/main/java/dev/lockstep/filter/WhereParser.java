@@ -51,7 +51,8 @@ public final class WhereParser {
             "in needs a list of at most " + limits.inValues() + " values");
         require(StandardCharsets.UTF_8.newEncoder().canEncode(where.stored()), "it holds half of a surrogate pair");
         where.conditions().stream().filter(FieldCondition::mixesTypes).forEach(one -> Warnings.add("where: " + one.field()
-            + " is always a string, and no value of another type equals it or compares with it; put the value in quotes"));
+            + " is always a string, and no value of another type equals it or compares with it; put the value in quotes"
+            + adviceOnProperty(one.field(), purpose)));
         return where;
     }
 
@@ -96,9 +97,9 @@ public final class WhereParser {
         require(parts.get(0).isTextual() && parts.get(1).isTextual() && element.size() == (parts.get(2).isMissingNode() ? 2 : 3),
             "a condition is [field, op, value], or an object with these three keys");
         String field = parts.get(0).textValue();
-        require(field.startsWith(FieldCondition.HEADERS) ? MessageHeaders.isName(field.substring(FieldCondition.HEADERS.length()))
-            : FIELD.matcher(field).matches(), "there is no field '" + Warnings.shown(field) + "'; use queue, partition, transactionId, "
-            + "headers.<name in lower case>, or data with a path of at most " + MAX_STEPS + " steps");
+        require(isField(field, purpose), "there is no field '" + Warnings.shown(field) + "'; use queue, partition, transactionId, "
+            + "headers.<name in lower case>, " + (purpose == Purpose.CANCELLATION ? "properties.<name>, " : "")
+            + "or data with a path of at most " + MAX_STEPS + " steps" + adviceOnProperty(field, purpose));
         Operator operator = Operator.of(parts.get(1).textValue())
             .orElseThrow(() -> WhereText.refusal("there is no operator '" + Warnings.shown(parts.get(1).textValue()) + "'"));
         JsonNode none = JsonNodeFactory.instance.nullNode();
@@ -116,6 +117,20 @@ public final class WhereParser {
             case PREFIX, NO_PREFIX -> require(operand.isTextual(), operator.text() + " needs a string");
         }
         return new FieldCondition(field, operator, operator == Operator.EXISTS ? none : operand, purpose);
+    }
+
+    private static boolean isField(String field, Purpose purpose) {
+        if (field.startsWith(FieldCondition.PROPERTIES)) {
+            return purpose == Purpose.CANCELLATION && !field.equals(FieldCondition.PROPERTIES);
+        }
+        return field.startsWith(FieldCondition.HEADERS) ? MessageHeaders.isName(field.substring(FieldCondition.HEADERS.length()))
+            : FIELD.matcher(field).matches();
+    }
+
+    private static String adviceOnProperty(String field, Purpose purpose) {
+        return purpose == Purpose.CANCELLATION && field.startsWith(FieldCondition.HEADERS)
+            ? ". For a JMS property, use " + FieldCondition.PROPERTIES + Warnings.shown(field.substring(FieldCondition.HEADERS.length()))
+            : "";
     }
 
     private static void require(boolean holds, String otherwise) {

@@ -35,6 +35,6 @@ public class CancelJobsResource {
     @Destructive
     @QueueFrom(Source.PATH)
     public CancelledPages.Page cancel(@Encoded @PathParam("queue") String queue, byte[] body) {
-        return pages.cancel(caller.get().tenant(), Names.ofSegment(queue), CancelJobsRequest.parse(body));
+        return pages.cancel(caller.get().tenant(), Names.ofSegment(queue), CancelJobsRequest.parse(body), caller.mayReadPayloads());
     }
 }

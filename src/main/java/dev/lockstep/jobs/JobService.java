@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -54,6 +55,10 @@ public class JobService {
     private OlderNodes olderNodes;
     @Inject
     private AfterCommit afterCommit;
+
+    /** The counts of a dry run, and the matches that it would cancel. */
+    public record Forecast(Tally tally, Set<Match> cancelled) {
+    }
 
     public JobView status(JobName name) {
         return read(() -> List.of(jobs.find(name))).get(0).view();
@@ -105,8 +110,11 @@ public class JobService {
     }
 
     /** Returns what {@link #cancel(UUID, String, List, Removal)} would. */
-    public Tally count(List<Match> matches) {
-        return Tally.of(read(() -> jobs.find(matches)), new Removal.Cancel());
+    public Forecast count(List<Match> matches) {
+        Removal removal = new Removal.Cancel();
+        List<JobDecision> decisions = read(() -> jobs.find(matches));
+        return new Forecast(Tally.of(decisions, removal), IntStream.range(0, matches.size())
+            .filter(i -> decisions.get(i).outcome(removal) == Cancellation.CANCELLED).mapToObj(matches::get).collect(Collectors.toSet()));
     }
 
     /** Locks the jobs, finds them again, and cancels those that allow it. */

@@ -30,7 +30,7 @@ final class Stretch {
     private final JobRepository jobs;
     private final Search search;
     private final boolean isDryRun;
-    private final List<Match> matches = new ArrayList<>();
+    private final List<WalkRepository.Matches> matches = new ArrayList<>();
     private final Deque<Partition> upcoming = new ArrayDeque<>();
     private WalkPosition at;
     private int unreadable;
@@ -59,6 +59,11 @@ final class Stretch {
     }
 
     List<Match> matches() {
+        return matches.stream().map(WalkRepository.Matches::match).toList();
+    }
+
+    /** The same with their places. */
+    List<WalkRepository.Matches> found() {
         return matches;
     }
 
@@ -117,7 +122,7 @@ final class Stretch {
 
     private void note(WalkRepository.Verdict verdict, List<Match> repeated) {
         if (verdict instanceof WalkRepository.Matches found && !repeated.contains(found.match())) {
-            matches.add(found.match());
+            matches.add(found);
         } else if (verdict instanceof WalkRepository.Unreadable) {
             unreadable++;
         }

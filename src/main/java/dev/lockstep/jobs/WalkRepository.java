@@ -140,7 +140,8 @@ public class WalkRepository extends PipelineRepository {
     sealed interface Verdict {
     }
 
-    record Matches(Match match, boolean isCopy) implements Verdict {
+    /** @param offset negative while the message is delayed */
+    record Matches(Match match, String partition, long offset, boolean isCopy) implements Verdict {
     }
 
     /** The verdict depends on a payload that cannot be decrypted. */
@@ -211,6 +212,7 @@ public class WalkRepository extends PipelineRepository {
             return new Other();
         }
         return stored != null && payload == null ? new Unreadable()
-            : new Matches(new Match(row.getLong("partition_id"), transactionId, id), row.getBoolean("is_copy"));
+            : new Matches(new Match(row.getLong("partition_id"), transactionId, id), partition, row.getLong("message_offset"),
+                row.getBoolean("is_copy"));
     }
 }

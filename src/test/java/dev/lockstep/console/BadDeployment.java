@@ -13,6 +13,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.openqa.selenium.WebElement;
 
 /** An operator removes the wrong jobs that a release has pushed among the right ones. */
 interface BadDeployment {
@@ -75,6 +76,8 @@ interface BadDeployment {
         assertFalse(browser.await("dialog").getText().contains("not paused"));
         assertFalse(browser.await("dialog .danger").isEnabled());
         assertEquals("waiting", stateOf(queue, "job-1"));
+        assertEquals(IntStream.rangeClosed(1, 5).mapToObj(n -> "job-" + n + "\n{\"template\":\"<b>broken\"}").toList(),
+            browser.all("dialog .matches li").stream().map(WebElement::getText).toList());
         browser.look("cancel-jobs-confirm");
 
         hold("after");
@@ -194,9 +197,24 @@ interface BadDeployment {
         open(queue);
         count("[[\"data.account\", \"=\", " + account + "]]");
         browser().awaitText("dialog h2", "Cancel 1 job of");
+        browser().awaitText("dialog .matches", "{\"account\":" + account + "}");
         browser().fill("typed", "1");
         browser().press("Cancel 1 job");
         browser().awaitText(".job .state", "done");
         assertEquals(List.of("absent", "waiting", "waiting"), IntStream.range(0, 3).mapToObj(n -> stateOf(queue, "job-" + n)).toList());
+    }
+
+    @Test
+    default void showsLongPayloadsInPartAndSaysWhichAreLeftOut() {
+        String queue = Broker.unique("long");
+        Broker.ofTestServer().push(queue, "<i>customer-" + "7".repeat(60), "a".repeat(90), Map.of("text", "word ".repeat(300)));
+        Broker.ofTestServer().push(queue, "Default", "large", "x".repeat(300_000));
+        open(queue);
+        browser().awaitText("dialog small", "properties.customerId");
+        count("data exists");
+        browser().awaitText("dialog .matches", "<i>customer-7");
+        browser().awaitText("dialog .matches", "This payload cannot be shown.");
+        browser().look("cancel-jobs-long");
+        browser().press("Keep them");
     }
 }

@@ -330,4 +330,35 @@ class CancelJobsIT {
         Stream.of(registered, changed).forEach(response -> assertTrue(
             response.at("/warnings/0").asText().contains("1541815603606036481 as 1541815603606036480"), response::toString));
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDryRunShowsTheFirstFiveJobsThatItWouldCancel(boolean ordered) {
+        TestJobs jobs = TestJobs.create(broker, ordered).push("bad-running", "good", "bad1").push(FOR_AN_HOUR, "bad-later")
+            .push(Map.of("payload", "x".repeat(300_000)), "bad-large").push(Map.of("partition", "p"), "bad2", "bad3", "bad4");
+        ok(http.get("/api/v1/pop/queue/" + jobs.queue() + "/partition/Default?consumerGroup=g&subscriptionMode=all&batch=1"));
+        String where = "transactionId prefix 'bad'";
+
+        List<String> shown = new ArrayList<>();
+        ok(jobs.cancelPage(Map.of("where", where, "dryRun", true))).path("preview").forEach(job -> shown.add(
+            job.get("partition").asText() + " " + job.get("transactionId").asText() + " " + job.get("payloadAvailable") + job.get("data")));
+
+        assertEquals(List.of("Default bad-later true\"bad-later\"", "Default bad1 true\"bad1\"", "Default bad-large falsenull",
+            "p bad2 true\"bad2\"", "p bad3 true\"bad3\""), shown);
+        assertFalse(ok(jobs.cancelPage(Map.of("where", where))).has("preview"));
+    }
+
+    @Test
+    void cancelsByThePropertiesOfJmsMessages() {
+        TestJobs jobs = TestJobs.create(broker, false);
+        Map.of("a", "{\"customerId\":\"c7\"}", "b", "{\"account\":{\"long\":\"7\"}}", "c", "{\"customerId\":\"c8\",\"account\":\"7\"}")
+            .forEach((name, properties) -> jobs.push(Map.of("headers", Map.of("jms-properties", properties)), name));
+
+        assertEquals(cancelled(1), jobs.cancelAll("properties.customerId = 'c7'", Map.of()));
+        assertEquals(cancelled(1), jobs.cancelAll("properties.account = 7", Map.of()));
+
+        assertEquals(List.of("c"), jobs.rest("g", ""));
+        String refusal = jobs.cancelPage(Map.of("where", "headers.customerId = 'c7'")).text();
+        assertTrue(refusal.contains("properties.customerId"), refusal);
+    }
 }

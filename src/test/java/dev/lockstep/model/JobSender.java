@@ -61,7 +61,7 @@ record JobSender(History history, String partition, String id) {
         int first = history.dice.among(known).number();
         int end = first + history.dice.of(1, 3, 6);
         Filter filter = history.dice.of(Filter.values());
-        String field = history.dice.of("data.number", "data.account");
+        String field = history.dice.of("data.number", "data.account", "properties.accountId");
         long base = field.equals("data.number") ? 0 : Message.FIRST_ACCOUNT;
         String where = "%s and %s >= %d and %s < %d".formatted(filter.where, field, base + first, field, base + end);
         List<Integer> counted = walk(history, where, true);
@@ -79,6 +79,8 @@ record JobSender(History history, String partition, String id) {
             JsonNode page = ok(history.queue.post("resources/queues/" + history.queue.name + "/cancel-jobs",
                 fields("where", where, "dryRun", dryRun, "limit", limit, "after", after)));
             Judge.require(page.get("cancelled").asInt() <= limit, "%s is beyond the limit of %d", page, limit);
+            Judge.require(page.path("preview").size() == (dryRun ? Math.min(5, page.get("cancelled").asInt()) : 0),
+                "%s does not show the jobs that it counts", page);
             pages.add(page);
             after = page.path("next").textValue();
         } while (after != null);

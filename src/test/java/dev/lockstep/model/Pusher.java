@@ -42,7 +42,8 @@ final class Pusher {
                 delay == null ? now : now + delay, ttl == null ? Message.NEVER : now + ttl, false, Set.of()));
             items.add(fields("queue", history.queue.name, "partition", partition.equals(Model.DEFAULT) ? null : partition,
                 "transactionId", id, "payload", Map.of("number", number, "kind", kind, "account", Message.FIRST_ACCOUNT + number),
-                "headers", fields("kind", Integer.toString(kind), Bundle.HEADER, bundle),
+                "headers", fields("kind", Integer.toString(kind), Bundle.HEADER, bundle,
+                    "jms-properties", "{\"accountId\":{\"long\":\"%d\"}}".formatted(Message.FIRST_ACCOUNT + number)),
                 "priority", priority, "delayMs", delay == null ? null : delay * 60_000, "ttlMs", ttl == null ? null : ttl * 60_000));
             history.log("push %s/%s%s %s", partition, id, way == Way.HTTP ? "" : " in " + way,
                 fields("kind", kind, "priority", priority, "delay", delay, "ttl", ttl, "bundle", bundle));

@@ -107,6 +107,8 @@ interface EncryptedDeadLetters extends OperatedServer {
         jobs.push(Map.of("delayMs", 3_600_000, "payload", "wrong"), "later");
         sealMessageWith(LOST_KEY, jobs.queue(), 1, "lost");
 
+        assertEquals(List.of("wrong", "wrong"),
+            jobs.cancelPage(Map.of("where", "data != 'right'", "dryRun", true)).json().get("preview").findValuesAsText("data"));
         assertEquals(List.of(2, 0, 0, 1), jobs.cancelAll("data != 'right'", Map.of()));
         assertEquals(List.of(0, 0, 0, 0), jobs.cancelAll("data exists and partition = 'q'", Map.of()));
         assertEquals(List.of(2, 0, 0, 0), jobs.cancelAll("partition = 'p'", Map.of()));
