@@ -26,8 +26,8 @@ export function ask(action) {
   const question = { fields: [], button: 'OK', ...action, values: {}, error: null, warnings: [], busy: false, counted: undefined, confirmed: !action.typed }
   question.values = initialValues(question.fields)
   openDialog(() => { asked = question; draw() }, () => { asked = null })
-  // the close button comes first in the page, but nobody starts there
-  dialog.querySelector('.field input, .field select, .field textarea, footer button')?.focus()
+  // the close button comes first in the page, but nobody starts there; a long question is still read from its top
+  dialog.querySelector('.field input, .field select, .field textarea, footer button')?.focus({ preventScroll: true })
   count()
 }
 

@@ -69,7 +69,11 @@ export const command = text => html`<div class="command"><pre tabindex="0" aria-
 export const payload = (text, label = 'Payload') => html`<div class="command payload"><pre tabindex="0" aria-label=${label}><code>${indented(text)}</code></pre>${copier(text, 'Copy')}</div>`
 
 /** The start of a payload in a list, if the list has it. @param of what it belongs to */
-export const preview = (of, name) => textOf(of, name) === undefined ? nothing : html`<small class="code">${compacted(textOf(of, name)).slice(0, 200)}</small>`
+export function preview(of, name) {
+  if (textOf(of, name) === undefined) return nothing
+  const text = compacted(textOf(of, name))
+  return html`<small class="code">${text.length > 200 ? `${text.slice(0, 200)}…` : text}</small>`
+}
 /** Stands where a payload would be. */
 export const hidden = me => html`<p class="hidden-payload">${icon('lock')}${me.mayReadPayloads ? 'This payload cannot be shown.' : 'Payloads and values are hidden from your role.'}</p>`
 

@@ -211,8 +211,11 @@ interface BadDeployment {
         Broker.ofTestServer().push(queue, "Default", "large", "x".repeat(300_000));
         open(queue);
         browser().awaitText("dialog small", "properties.customerId");
+        browser().phone("light");
         count("data exists");
         browser().awaitText("dialog .matches", "<i>customer-7");
+        browser().awaitText("dialog .matches", "word w…");
+        assertEquals(0L, browser().run("return document.querySelector('dialog').scrollTop"));
         browser().awaitText("dialog .matches", "This payload cannot be shown.");
         browser().look("cancel-jobs-long");
         browser().press("Keep them");
