@@ -1,6 +1,7 @@
 package dev.lockstep.worker;
 
 import dev.lockstep.internal.CallState;
+import dev.lockstep.platform.error.HandlerLog;
 import dev.lockstep.worker.spi.Message;
 import dev.lockstep.worker.spi.WorkerEvent.Kind;
 import java.time.Duration;
@@ -49,7 +50,8 @@ public final class HandlerActivity {
     private final Set<CallState> reported = ConcurrentHashMap.newKeySet();
     private final LongAdder handled = new LongAdder();
     private final LongAdder failed = new LongAdder();
-    private final HandlerLog log = new HandlerLog(System.getLogger(HandlerCall.class.getName()), System::nanoTime);
+    /** Log settings refer to this category. */
+    private final HandlerLog log = new HandlerLog(System.getLogger("dev.lockstep.worker.HandlerCall"), System::nanoTime);
     private volatile Failure lastFailure;
 
     HandlerLog log() {

@@ -9,6 +9,7 @@ import dev.lockstep.internal.SequentialHandler;
 import dev.lockstep.platform.deployment.PayaraApplication;
 import dev.lockstep.platform.deployment.WildFlyApplication;
 import dev.lockstep.platform.error.FailureLog;
+import dev.lockstep.platform.error.HandlerLog;
 import dev.lockstep.platform.error.LogText;
 import dev.lockstep.worker.UncountedFailures.LateFailures;
 import dev.lockstep.worker.spi.DeployedHandler;
@@ -166,7 +167,7 @@ final class Worker implements RunningHandler {
         overdue.noteBlocked(slots.stream().filter(Slot::isBlocked).count(), plan);
         activity.warnOfLongCalls(System.nanoTime(),
             (text, stack) -> LOG.log(System.Logger.Level.WARNING, LogText.of("Handler " + plan.name() + ", " + text), stack));
-        log().catchUp(plan);
+        log().catchUp(plan.name());
         undeployment.refresh();
         if (buffer.hasStale()) {
             services.threads().execute(releases::releaseStale);

@@ -285,7 +285,7 @@ public class WorkerRuntime extends HandlerHost {
                     "the handler {0} does not return; its messages are delivered again", worker.plan().name()));
             }
         }
-        workers.forEach(worker -> worker.log().finish(worker.plan()));
+        workers.forEach(worker -> worker.log().finish(worker.plan().name()));
         endUnusedThreads();
     }
 

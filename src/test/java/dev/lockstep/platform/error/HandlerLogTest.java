@@ -1,8 +1,7 @@
-package dev.lockstep.worker;
+package dev.lockstep.platform.error;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.lockstep.worker.spi.QueueHandler;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -12,11 +11,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class HandlerLogTest {
-    @QueueHandler(queue = "q")
-    private static class Plain {
-    }
-
-    private final HandlerPlan plan = HandlerPlan.of(Plain.class, Plain.class.getAnnotation(QueueHandler.class), false);
     private final List<String> lines = new ArrayList<>();
     private final AtomicLong nanos = new AtomicLong();
     private final HandlerLog log = new HandlerLog((System.Logger) Proxy.newProxyInstance(getClass().getClassLoader(),
@@ -27,18 +21,18 @@ class HandlerLogTest {
     }
 
     private String line(Level level, String what) {
-        return level + " Handler " + plan.name() + ", queue q: " + what + " were left out";
+        return level + " Handler Mails: " + what + " were left out";
     }
 
     @Test
     void hasTwoLimitsAndCountsWhatItLeftOutOnceTheSecondIsOver() {
         assertEquals(List.of(10L, 10L), List.of(admitted(Level.WARNING, 25), admitted(Level.ERROR, 12)));
-        log.catchUp(plan);
+        log.catchUp("Mails");
         assertEquals(List.of(), lines);
 
         nanos.set(1_000_000_000);
-        log.catchUp(plan);
-        log.catchUp(plan);
+        log.catchUp("Mails");
+        log.catchUp("Mails");
 
         assertEquals(List.of(line(Level.ERROR, "2 lines about dead letters"), line(Level.WARNING, "15 lines about failed calls")), lines);
     }
@@ -48,7 +42,7 @@ class HandlerLogTest {
         admitted(Level.WARNING, 10);
         admitted(Level.ERROR, 13);
 
-        log.finish(plan);
+        log.finish("Mails");
 
         assertEquals(List.of(line(Level.ERROR, "3 lines about dead letters")), lines);
     }
