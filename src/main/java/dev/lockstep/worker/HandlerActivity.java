@@ -1,6 +1,7 @@
 package dev.lockstep.worker;
 
 import dev.lockstep.internal.CallState;
+import dev.lockstep.platform.error.HandlerLog;
 import dev.lockstep.worker.spi.Message;
 import dev.lockstep.worker.spi.WorkerEvent.Kind;
 import java.time.Duration;
@@ -49,7 +50,13 @@ public final class HandlerActivity {
     private final Set<CallState> reported = ConcurrentHashMap.newKeySet();
     private final LongAdder handled = new LongAdder();
     private final LongAdder failed = new LongAdder();
+    /** Log settings refer to this category. */
+    private final HandlerLog log = new HandlerLog(System.getLogger("dev.lockstep.worker.HandlerCall"), System::nanoTime);
     private volatile Failure lastFailure;
+
+    HandlerLog log() {
+        return log;
+    }
 
     /** Runs the handler's call of a message, or of a list that begins with it. */
     <T> T during(Message message, int attempt, CallState state, Supplier<T> call) {

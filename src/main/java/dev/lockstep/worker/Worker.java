@@ -9,6 +9,7 @@ import dev.lockstep.internal.SequentialHandler;
 import dev.lockstep.platform.deployment.PayaraApplication;
 import dev.lockstep.platform.deployment.WildFlyApplication;
 import dev.lockstep.platform.error.FailureLog;
+import dev.lockstep.platform.error.HandlerLog;
 import dev.lockstep.platform.error.LogText;
 import dev.lockstep.worker.UncountedFailures.LateFailures;
 import dev.lockstep.worker.spi.DeployedHandler;
@@ -166,6 +167,7 @@ final class Worker implements RunningHandler {
         overdue.noteBlocked(slots.stream().filter(Slot::isBlocked).count(), plan);
         activity.warnOfLongCalls(System.nanoTime(),
             (text, stack) -> LOG.log(System.Logger.Level.WARNING, LogText.of("Handler " + plan.name() + ", " + text), stack));
+        log().catchUp(plan.name());
         undeployment.refresh();
         if (buffer.hasStale()) {
             services.threads().execute(releases::releaseStale);
@@ -213,6 +215,11 @@ final class Worker implements RunningHandler {
         return new HandlerCall(handler, application, plan, messages, state, services.calls(),
             new CallContext.Signals(() -> !isWorking(), () -> messages.stream().anyMatch(buffer::isLost), hasTransaction), activity,
             undeployment);
+    }
+
+    @Override
+    public HandlerLog log() {
+        return activity.log();
     }
 
     HandlerActivity.Report report() {

@@ -301,4 +301,64 @@ class CancelJobsIT {
         assertEquals(List.of("{\"where\":\"" + BAD + "\"}"), database.texts("select detail from lockstep.audit_entry where action = ?",
             "POST " + Http.contextRoot() + "/api/v1/resources/queues/" + jobs.queue() + "/cancel-jobs"));
     }
+
+    /** All these accounts are the same double. */
+    @Test
+    void cancelsOnlyTheAccountThatItNames() {
+        long account = 1_541_815_603_606_036_481L;
+        TestJobs jobs = TestJobs.create(broker, false);
+        Stream.of(0, 1, 2, 100).forEach(n -> jobs.push(Map.of("payload", Map.of("account", account + n)), "plus" + n));
+
+        assertEquals(cancelled(1), jobs.cancelAll("data.account = " + account, Map.of()));
+        assertEquals(1, ok(jobs.cancelPage(Map.of("where", List.of(List.of("data.account", ">", account + 2))))).get("cancelled").asInt());
+
+        assertEquals(List.of("absent", "waiting", "waiting", "absent"),
+            Stream.of(0, 1, 2, 100).map(n -> jobs.state("plus" + n)).toList());
+    }
+
+    /** A listener registers its group with such a pop, and logs the warnings of the response. */
+    @Test
+    void aGroupKeepsItsRoundedFilterAndIsWarned() {
+        TestJobs jobs = TestJobs.create(broker, true).push(Map.of("payload", 1_541_815_603_606_036_482L), "neighbour");
+
+        JsonNode registered = ok(http.get("/api/v1/pop/queue/" + jobs.queue()
+            + "/partition/none?consumerGroup=g&subscriptionMode=all&where=data%3D1541815603606036481"));
+        assertEquals(1, jobs.pop("g", "").size());
+        JsonNode changed = ok(http.post("/api/v1/consumer-groups/g/subscription",
+            Map.of("queue", jobs.queue(), "where", "data != 1541815603606036481")));
+
+        Stream.of(registered, changed).forEach(response -> assertTrue(
+            response.at("/warnings/0").asText().contains("1541815603606036481 as 1541815603606036480"), response::toString));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDryRunShowsTheFirstFiveJobsThatItWouldCancel(boolean ordered) {
+        TestJobs jobs = TestJobs.create(broker, ordered).push("bad-running", "good", "bad1").push(FOR_AN_HOUR, "bad-later")
+            .push(Map.of("payload", "x".repeat(300_000)), "bad-large").push(Map.of("partition", "p"), "bad2", "bad3", "bad4");
+        ok(http.get("/api/v1/pop/queue/" + jobs.queue() + "/partition/Default?consumerGroup=g&subscriptionMode=all&batch=1"));
+        String where = "transactionId prefix 'bad'";
+
+        List<String> shown = new ArrayList<>();
+        ok(jobs.cancelPage(Map.of("where", where, "dryRun", true))).path("preview").forEach(job -> shown.add(
+            job.get("partition").asText() + " " + job.get("transactionId").asText() + " " + job.get("payloadAvailable") + job.get("data")));
+
+        assertEquals(List.of("Default bad-later true\"bad-later\"", "Default bad1 true\"bad1\"", "Default bad-large falsenull",
+            "p bad2 true\"bad2\"", "p bad3 true\"bad3\""), shown);
+        assertFalse(ok(jobs.cancelPage(Map.of("where", where))).has("preview"));
+    }
+
+    @Test
+    void cancelsByThePropertiesOfJmsMessages() {
+        TestJobs jobs = TestJobs.create(broker, false);
+        Map.of("a", "{\"customerId\":\"c7\"}", "b", "{\"account\":{\"long\":\"7\"}}", "c", "{\"customerId\":\"c8\",\"account\":\"7\"}")
+            .forEach((name, properties) -> jobs.push(Map.of("headers", Map.of("jms-properties", properties)), name));
+
+        assertEquals(cancelled(1), jobs.cancelAll("properties.customerId = 'c7'", Map.of()));
+        assertEquals(cancelled(1), jobs.cancelAll("properties.account = 7", Map.of()));
+
+        assertEquals(List.of("c"), jobs.rest("g", ""));
+        String refusal = jobs.cancelPage(Map.of("where", "headers.customerId = 'c7'")).text();
+        assertTrue(refusal.contains("properties.customerId"), refusal);
+    }
 }
