@@ -88,6 +88,11 @@ class DataSourceIT {
     }
 
     @Test
+    void theHealthCheckNeedsEveryColumn() throws SQLException {
+        assertEquals(storedColumns(), new TreeSet<>(new NeededColumns(entities.getEntityManagerFactory()).names()));
+    }
+
+    @Test
     void mapsColumnsToTheirTypes() {
         entities.getEntityManagerFactory().unwrap(SessionFactory.class).getSchemaManager().validateMappedObjects();
     }
