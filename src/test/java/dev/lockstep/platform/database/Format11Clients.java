@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.lockstep.testing.Broker;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Checks what clients see of the data from {@code data-formats/write-format-11.sh}. */
 record Format11Clients(Broker broker) {
@@ -23,8 +24,10 @@ record Format11Clients(Broker broker) {
         }
     }
 
+    /** On an ordered partition, a batch ends before a cancelled message. */
     private List<String> rest(String queue) {
-        return Broker.messages(broker.pop(queue, "batch=10")).stream().map(one -> one.at("/data/of").asText()).toList();
+        return Stream.generate(() -> Broker.messages(broker.pop(queue, "batch=10&autoAck=true"))).takeWhile(some -> !some.isEmpty())
+            .flatMap(List::stream).map(one -> one.at("/data/of").asText()).toList();
     }
 
     private String state(String queue, String job) {
