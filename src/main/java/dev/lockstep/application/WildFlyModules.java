@@ -38,7 +38,8 @@ final class WildFlyModules {
 
         /** The names of all other parts but adapters. An application that has failed during the boot is among them. */
         List<String> namesBeside(ClassLoader own) {
-            return parts.stream().filter(part -> !part.loader().equals(own)).map(Part::name).filter(name -> !name.endsWith(".rar")).toList();
+            return parts.stream().filter(part -> !part.loader().equals(own)).map(Part::name)
+                .filter(name -> !name.endsWith(".rar")).toList();
         }
 
         /** Whether it is the class loader of an application that has been undeployed. */

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** With the manual's own SQL, the tables of applications stay apart from Lockstep's. Roles belong to a whole PostgreSQL, so it has its own. */
+/** With the manual's own SQL, the tables of applications stay apart from Lockstep's. Its roles need their own PostgreSQL. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ApplicationTablesIT {
@@ -93,7 +93,8 @@ class ApplicationTablesIT {
         TestDatabase asNode = as("lockstep");
         assertEquals("lockstep", asNode.text("select current_schema()"), "the node changes no search path");
 
-        asNode.execute("create sequence orders_seq; create table orders (id bigint primary key, line serial); insert into orders values (0)");
+        asNode.execute("create sequence orders_seq; create table orders (id bigint primary key, line serial)");
+        asNode.execute("insert into orders values (0)");
         database.execute(sql("docs/upgrading.md", "create schema shop "));
         asNode.execute("insert into orders values (nextval('orders_seq'))");
         assertEquals(2, database.number("select max(line) from shop.orders"));
@@ -113,7 +114,8 @@ class ApplicationTablesIT {
 
     @Order(4)
     @ParameterizedTest
-    @CsvSource({"docs/install.md, create role lockstep , lockstep lockstep_node", "docs/security.md, create role lockstep_a , lockstep_a lockstep_b"})
+    @CsvSource({"docs/install.md, create role lockstep , lockstep lockstep_node",
+        "docs/security.md, create role lockstep_a , lockstep_a lockstep_b"})
     void everyRoleOfTheManualHasTheApplicationsSchemaFirst(String page, String start, String roles) throws IOException {
         node.kill9();
         if (page.contains("install")) {

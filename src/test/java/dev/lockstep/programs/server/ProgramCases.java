@@ -62,8 +62,8 @@ interface ProgramCases {
     /** The inner transaction gets the closed connection from the pool. */
     @Test
     default void aConnectionThatIsClosedDuringBeginStaysOutside() {
-        Stream.of("", "throw")
-            .map("closed_during_begin { user_transaction { twins { jdbc apply } ejb_requires_new { twins { jdbc apply } } %s } }"::formatted)
+        String text = "closed_during_begin { user_transaction { twins { jdbc apply } ejb_requires_new { twins { jdbc apply } } %s } }";
+        Stream.of("", "throw").map(text::formatted)
             .flatMap(ProgramCases::whereLockstepChooses).map(program -> application().run(List.of(program)).get(0)).forEach(outcome -> {
                 assertStored(outcome.committed(), outcome.committed(), outcome);
                 assertEquals("", outcome.refusals());
