@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.client.Submission.Remedy;
 import dev.lockstep.client.internal.FailureReports;
+import dev.lockstep.client.internal.SqlAcks;
 import dev.lockstep.queues.Head;
 import dev.lockstep.queues.Peek;
 import dev.lockstep.queues.Queues;
@@ -12,26 +13,33 @@ import dev.lockstep.step.Ack;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepResult;
 import dev.lockstep.worker.spi.Message;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** {@link Queues} over HTTP. */
 @NullMarked
-final class RemoteQueues implements Queues, FailureReports {
+final class RemoteQueues implements Queues, FailureReports, SqlAcks {
     private final Calls steps;
     private final RepeatableCalls calls;
-    private final RemoteLockstep client;
+    private final LockstepClient client;
+    private final String schema;
+    private final Consumer<String> receipts;
 
-    RemoteQueues(Calls calls, RemoteLockstep client) {
+    RemoteQueues(Calls calls, LockstepClient client, String schema, Consumer<String> receipts) {
         this.steps = calls;
         this.calls = new RepeatableCalls(calls);
         this.client = client;
+        this.schema = schema;
+        this.receipts = receipts;
     }
 
     @Override
@@ -59,8 +67,12 @@ final class RemoteQueues implements Queues, FailureReports {
 
     @Override
     public Optional<Leased> pop(String queue, String group, int leaseSeconds, Duration wait) {
-        return client.pop(Subscription.to(queue, group).fromNow().leaseSeconds(leaseSeconds), 1, wait).stream().findFirst()
-            .map(RemoteQueues::leased);
+        return only(client.popJson(Subscription.to(queue, group).fromNow().leaseSeconds(leaseSeconds), 1, wait));
+    }
+
+    private Optional<Leased> only(JsonNode messages) {
+        Optional.ofNullable(messages.path(0).path("receipt").textValue()).ifPresent(receipts);
+        return StepJson.receivedAll(messages).stream().findFirst().map(RemoteQueues::leased);
     }
 
     @Override
@@ -112,7 +124,7 @@ final class RemoteQueues implements Queues, FailureReports {
     public Optional<Leased> take(String queue, String partition, List<Long> offsets, int leaseSeconds) {
         JsonNode taken = calls.post("/api/v1/pull/take", body(queue).put("partition", partition).put("leaseSeconds", leaseSeconds)
             .putPOJO("offsets", offsets));
-        return StepJson.stream(taken.required("messages")).findFirst().map(StepJson::received).map(RemoteQueues::leased);
+        return only(taken.required("messages"));
     }
 
     @Override
@@ -137,6 +149,26 @@ final class RemoteQueues implements Queues, FailureReports {
             report(acks.subList(0, acks.size() / 2));
             report(acks.subList(acks.size() / 2, acks.size()));
         }
+    }
+
+    @Override
+    public Queues reportingReceipts(Consumer<String> to) {
+        return new RemoteQueues(steps, client, schema, to);
+    }
+
+    @Override
+    public void ack(Connection connection, String receipt) throws SQLException {
+        new SqlFunctions(schema).ack(connection, receipt);
+    }
+
+    @Override
+    public void requireAcksIn(Transactor transactions) {
+        new SqlFunctions(schema).requireIn(transactions);
+    }
+
+    @Override
+    public void requirePushesIn(Transactor transactions) {
+        new SqlFunctions(schema).requirePushesIn(transactions);
     }
 
     private static ObjectNode body(String queue) {

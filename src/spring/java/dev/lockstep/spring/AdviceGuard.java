@@ -1,6 +1,7 @@
 package dev.lockstep.spring;
 
 import dev.lockstep.worker.spi.HandlerResult;
+import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -84,7 +85,7 @@ final class AdviceGuard implements AutoCloseable {
         if (hidden != null) {
             throw handled(hidden);
         }
-        return call.hasRun ? call.result : advised;
+        return call.hasRun && method.getReturnType() == HandlerResult.class ? call.result : advised;
     }
 
     private Throwable handled(Throwable failure) {
@@ -102,6 +103,13 @@ final class AdviceGuard implements AutoCloseable {
         return call.replayed < replays.size();
     }
 
+    private @Nullable Object successOf(Class<?> type) {
+        if (type == HandlerResult.class) {
+            return HandlerResult.completed();
+        }
+        return call.result == null && type.isPrimitive() && type != void.class ? Array.get(Array.newInstance(type, 1), 0) : call.result;
+    }
+
     /** Runs between the innermost advice and the method. */
     @Nullable Object enter(MethodInvocation invocation) throws Throwable {
         if (!Thread.currentThread().equals(thread)) {
@@ -116,7 +124,7 @@ final class AdviceGuard implements AutoCloseable {
         }
         if (call.hasRun) {
             // a success makes the advice stop retrying; invoke still reports the outcome of the real call
-            return invocation.getMethod().getReturnType() == void.class ? null : HandlerResult.completed();
+            return successOf(invocation.getMethod().getReturnType());
         }
         call.hasRun = true;
         call.isRunning = true;

@@ -7,6 +7,7 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.Advisor;
+import org.springframework.aop.Pointcut;
 import org.springframework.aop.PointcutAdvisor;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.framework.Advised;
@@ -15,7 +16,6 @@ import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.scope.ScopedObject;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
-import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.transaction.interceptor.TransactionInterceptor;
 
 /**
@@ -25,18 +25,19 @@ import org.springframework.transaction.interceptor.TransactionInterceptor;
 @NullMarked
 final class GuardedListener {
     private static final String ATTRIBUTE = AdviceGuard.class.getName();
-    private static final Advisor INNERMOST = onListeners(call -> {
+    private static final MethodInterceptor INNERMOST = call -> {
         AdviceGuard guard = guardOf(call);
         return guard == null ? call.proceed() : guard.enter(call);
-    });
+    };
 
     private final Method method;
-    private final Advisor outermost = onListeners(this::attachGuard);
+    private final Pointcut listeners;
     private final Object callee;
 
     /** Throws an {@link IllegalArgumentException} if the advice of the bean cannot be read. */
-    GuardedListener(Object bean, Method method) {
+    GuardedListener(Object bean, Method method, Pointcut listeners) {
         this.method = method;
+        this.listeners = listeners;
         this.callee = bean instanceof ScopedObject ? bean : guarded(bean);
     }
 
@@ -57,7 +58,7 @@ final class GuardedListener {
         copy.setProxyTargetClass(AopUtils.isCglibProxy(bean));
         copy.setExposeProxy(original.isExposeProxy());
         copy.setPreFiltered(original.isPreFiltered());
-        copy.addAdvisor(outermost);
+        copy.addAdvisor(onListeners(this::attachGuard));
         for (Advisor advisor : original.getAdvisors()) {
             copy.addAdvisor(skippedInReplays(advisor));
         }
@@ -66,7 +67,7 @@ final class GuardedListener {
             copy.setTarget(guarded(target));
         } else {
             copy.setTargetSource(original.getTargetSource());
-            copy.addAdvisor(INNERMOST);
+            copy.addAdvisor(onListeners(INNERMOST));
         }
         return copy.getProxy(bean.getClass().getClassLoader());
     }
@@ -94,7 +95,7 @@ final class GuardedListener {
         return (AdviceGuard) ((ProxyMethodInvocation) call).getUserAttribute(ATTRIBUTE);
     }
 
-    private static Advisor onListeners(MethodInterceptor advice) {
-        return new DefaultPointcutAdvisor(new AnnotationMatchingPointcut(null, LockstepListener.class, true), advice);
+    private Advisor onListeners(MethodInterceptor advice) {
+        return new DefaultPointcutAdvisor(listeners, advice);
     }
 }

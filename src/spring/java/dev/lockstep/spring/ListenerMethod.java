@@ -11,6 +11,7 @@ import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.util.Assert;
@@ -31,14 +32,18 @@ final class ListenerMethod {
         this.parameters = parameters;
         Assert.isTrue(declared.getReturnType() == void.class || declared.getReturnType() == HandlerResult.class,
             "it must return void or a HandlerResult");
-        Assert.isTrue(!AnnotatedElementUtils.hasAnnotation(declared, Async.class)
-            && !AnnotatedElementUtils.hasAnnotation(type, Async.class),
-            "with @Async its message would be acked before it has run");
+        requireSynchronous(type, declared);
         Assert.isTrue(!AopUtils.isCglibProxy(bean) || !Modifier.isFinal(declared.getModifiers()),
             "it is final, so it would run on the proxy of its bean, whose fields are empty");
         method = AopUtils.selectInvocableMethod(declared, bean.getClass());
         ReflectionUtils.makeAccessible(method);
-        guarded = mode == Mode.TRANSACTIONAL ? new GuardedListener(bean, method) : null;
+        guarded = mode == Mode.TRANSACTIONAL
+            ? new GuardedListener(bean, method, new AnnotationMatchingPointcut(null, LockstepListener.class, true)) : null;
+    }
+
+    static void requireSynchronous(Class<?> type, Method method) {
+        Assert.isTrue(!AnnotatedElementUtils.hasAnnotation(method, Async.class) && !AnnotatedElementUtils.hasAnnotation(type, Async.class),
+            "with @Async its message would be acked before it has run. Remove that, and raise its concurrency");
     }
 
     ListenerArguments parameters() {

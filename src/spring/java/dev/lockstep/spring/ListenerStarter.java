@@ -7,12 +7,15 @@ import dev.lockstep.client.Subscription;
 import dev.lockstep.internal.PayloadCodecs;
 import dev.lockstep.spring.ListenerDiscovery.Listener;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.boot.jdbc.metadata.CompositeDataSourcePoolMetadataProvider;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadata;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
@@ -30,11 +33,20 @@ record ListenerStarter(LockstepClient client, DataSourcePoolMetadataProvider poo
         return IS_LISTENER_THREAD.get();
     }
 
+    static DataSourcePoolMetadataProvider pools(BeanFactory beans) {
+        return new CompositeDataSourcePoolMetadataProvider(
+            beans.getBeanProvider(DataSourcePoolMetadataProvider.class).orderedStream().toList());
+    }
+
+    /** Empty if the pool is unknown, or has no limit. */
+    static Optional<Integer> sizeOfPool(DataSourcePoolMetadataProvider pools, DataSource database) {
+        return Optional.ofNullable(pools.getDataSourcePoolMetadata(database)).map(DataSourcePoolMetadata::getMax).filter(size -> size > 0);
+    }
+
     void requireConnections(List<Listener> listeners, Supplier<DataSource> database) {
         int atOnce = listeners.stream().mapToInt(Listener::connections).sum();
-        DataSourcePoolMetadata pool = atOnce == 0 ? null : pools.getDataSourcePoolMetadata(database.get());
-        Integer size = pool == null ? null : pool.getMax();
-        if (size != null && size > 0 && size < atOnce + SPARE_CONNECTIONS) {
+        Integer size = atOnce == 0 ? null : sizeOfPool(pools, database.get()).orElse(null);
+        if (size != null && size < atOnce + SPARE_CONNECTIONS) {
             throw new IllegalStateException("the pool has " + size + " connections, but needs " + (atOnce + SPARE_CONNECTIONS) + ": "
                 + atOnce + " for listeners, and " + SPARE_CONNECTIONS + " for everything else. Raise"
                 + " spring.datasource.hikari.maximum-pool-size, lower the concurrency, or use mode = REGULAR for listeners that need no"

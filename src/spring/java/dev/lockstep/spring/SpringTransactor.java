@@ -109,13 +109,20 @@ final class SpringTransactor implements Transactor {
             checkDatabase(work);
             return;
         }
-        try (InterceptorScope scope = new InterceptorScope(); AdviceGuard guard = AdviceGuard.open()) {
+        try (InterceptorScope scope = new InterceptorScope()) {
             try {
                 scope.open(interceptors, first.get());
             } catch (Throwable failure) {
                 work.rejectFirstMessage();
                 throw failure;
             }
+            transactCall(work, scope);
+        }
+    }
+
+    /** Runs the call of a listener, and again in a new transaction if advice has handled its failure. */
+    void transactCall(Work work, InterceptorScope scope) throws Exception {
+        try (AdviceGuard guard = AdviceGuard.open()) {
             while (true) {
                 try {
                     transactOnce(work, scope);

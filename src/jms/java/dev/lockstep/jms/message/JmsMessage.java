@@ -7,6 +7,7 @@ import jakarta.jms.MessageFormatException;
 import jakarta.jms.MessageNotReadableException;
 import jakarta.jms.MessageNotWriteableException;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,7 @@ public class JmsMessage extends MessageProperties {
     private int priority = DEFAULT_PRIORITY;
     private boolean redelivered;
     private Failures.Action acknowledgement = () -> { };
+    private @Nullable Delivery delivery;
 
     /** The kind of body, as the header {@code jms-body} names it. */
     String kind() {
@@ -58,6 +60,15 @@ public class JmsMessage extends MessageProperties {
     /** Says what {@link #acknowledge} does. */
     public void acknowledgeBy(Failures.Action session) {
         acknowledgement = session;
+    }
+
+    public void deliverAs(Delivery received) {
+        delivery = received;
+    }
+
+    /** Empty unless the message was received. */
+    public Optional<Delivery> delivery() {
+        return Optional.ofNullable(delivery);
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.lockstep.jms.broker.Provider;
 import dev.lockstep.jms.broker.Receipt;
 import dev.lockstep.jms.broker.Receiver;
 import dev.lockstep.jms.broker.Source;
+import dev.lockstep.jms.broker.SqlTransaction;
 import dev.lockstep.jms.broker.TaskGroup;
 import dev.lockstep.jms.broker.Transport;
 import dev.lockstep.jms.message.Failures;
@@ -98,9 +99,10 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
             if (enter(wait.get())) {
                 try {
                     Optional<Transport.Joined> joined = session.joined();
+                    Optional<SqlTransaction> inSql = session.sqlTransaction();
                     Optional<Receipt> next = poll(wait.get(), timeout < 0 ? () -> Long.MAX_VALUE : left, timeout < 0);
                     if (next.isPresent()) {
-                        return handOver(next.get(), joined, body);
+                        return handOver(next.get(), joined, inSql, body);
                     }
                     requireUninterrupted();
                 } finally {
@@ -127,11 +129,12 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
         }
     }
 
-    private Message handOver(Receipt receipt, Optional<Transport.Joined> joined, @Nullable Class<?> body) throws JMSException {
+    private Message handOver(Receipt receipt, Optional<Transport.Joined> joined, Optional<SqlTransaction> inSql,
+                             @Nullable Class<?> body) throws JMSException {
         JmsMessage message = receipt.message();
         boolean fits = body == null || (message.getClass() != JmsMessage.class && message.isBodyAssignableTo(body));
         if (fits || joined.isPresent() || !session.acknowledgesItself()) {
-            session.received(receipt, joined);
+            session.received(receipt, joined, inSql);
             session.handled();
         } else {
             tasks.await(poller.release(receipt));
@@ -221,7 +224,7 @@ public final class JmsConsumer implements QueueReceiver, TopicSubscriber {
                 poller.release(receipt);
                 return;
             }
-            session.received(receipt, Optional.empty());
+            session.received(receipt, Optional.empty(), Optional.empty());
             session.connection.provider.transport().runListener(() -> current.onMessage(receipt.message()));
             session.handled();
         } catch (RuntimeException | Error e) {

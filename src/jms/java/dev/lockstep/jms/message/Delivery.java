@@ -1,0 +1,23 @@
+package dev.lockstep.jms.message;
+
+import jakarta.jms.JMSException;
+import org.jspecify.annotations.NullMarked;
+
+/** Lets a framework run a received message in database transactions of its own, and say why they have failed. */
+@NullMarked
+public interface Delivery {
+    /** Takes the message from its session. The caller then acks it, and calls {@link #end}. False if a transaction has acked it. */
+    boolean takeOver();
+
+    /** Acks the message in this thread's transaction. After a rollback, this may be repeated in another. */
+    void acknowledge() throws JMSException;
+
+    /** Names the cause that is recorded if the ack does not commit. */
+    void blame(Throwable failure);
+
+    /** Says that no attempt counts if the ack does not commit. */
+    void excuse();
+
+    /** Gives the message back unless its ack has committed. */
+    void end(boolean isCommitted);
+}

@@ -1,0 +1,101 @@
+package dev.lockstep.spring;
+
+import dev.lockstep.client.LockstepClient;
+import dev.lockstep.client.Transactor;
+import dev.lockstep.client.internal.SqlAcks;
+import dev.lockstep.jms.broker.SqlTransaction;
+import dev.lockstep.jms.broker.Transport;
+import dev.lockstep.jms.context.RemoteFactories;
+import dev.lockstep.jms.context.RemoteFactory;
+import dev.lockstep.queues.Queues;
+import jakarta.jms.ConnectionFactory;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.jms.config.JmsListenerEndpointRegistry;
+import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.util.function.SingletonSupplier;
+
+/** Makes each {@code LockstepConnectionFactory} bean join the application's transactions. Without a server, it records the sends. */
+@NullMarked
+final class JmsFactories implements BeanPostProcessor {
+    private final ConfigurableListableBeanFactory beans;
+    private final Supplier<SqlPushes> sql;
+    private final Supplier<SqlAcks> acks;
+    private final boolean isRecording;
+
+    private record Joining(Transport remote, JmsFactories starter) implements Transport {
+        @Override
+        public Queues queues() {
+            return starter.isRecording() ? RecordedQueues.into(starter.beans.getBean(RecordedPushes.class)) : remote.queues();
+        }
+
+        @Override
+        public Optional<SqlTransaction> sqlTransaction() {
+            return starter.isRecording() ? Optional.empty() : JmsTransaction.current(starter.sql(), starter.acks());
+        }
+    }
+
+    JmsFactories(ConfigurableListableBeanFactory beans) {
+        this.beans = beans;
+        this.sql = SingletonSupplier.of(() -> beans.getBean(LockstepTemplate.class).sql());
+        this.acks = SingletonSupplier.of(() -> (SqlAcks) beans.getBean(LockstepClient.class).queues());
+        this.isRecording = LockstepRecording.isIn(beans);
+    }
+
+    boolean isRecording() {
+        return isRecording;
+    }
+
+    SqlPushes sql() {
+        return sql.get();
+    }
+
+    SqlAcks acks() {
+        return acks.get();
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        return bean instanceof RemoteFactory factory ? RemoteFactories.decorate(factory, remote -> new Joining(remote, this)) : bean;
+    }
+
+    /** Lockstep's factory behind Spring's wrappers and pooled-jms, if there is one. */
+    static Optional<RemoteFactory> unwrap(@Nullable Object factory) {
+        if (factory == null || factory instanceof RemoteFactory) {
+            return Optional.ofNullable((RemoteFactory) factory);
+        }
+        return Stream.of("getTargetConnectionFactory", "getConnectionFactory")
+            .flatMap(getter -> Stream.ofNullable(ClassUtils.getMethodIfAvailable(factory.getClass(), getter)))
+            .flatMap(getter -> unwrap(ReflectionUtils.invokeMethod(getter, factory)).stream()).findFirst();
+    }
+
+    /** Throws an {@link IllegalArgumentException} for a factory that the starter could not reach. */
+    static void requireJoining(RemoteFactory factory) {
+        Assert.isTrue(RemoteFactories.transportOf(factory) instanceof Joining,
+            "a LockstepConnectionFactory is no bean, so it joins no transaction. Make it a bean of its own");
+    }
+
+    /** Refuses an application whose sends or listeners could not commit with its rows. */
+    void check() {
+        try {
+            List<RemoteFactory> own = beans.getBeanProvider(ConnectionFactory.class).stream().flatMap(one -> unwrap(one).stream()).toList();
+            Assert.isTrue(!own.isEmpty(), "no bean is a LockstepConnectionFactory. Remove your ConnectionFactory bean, or define one");
+            own.forEach(JmsFactories::requireJoining);
+            Assert.isTrue(beans.getBeanProvider(JmsListenerEndpointRegistry.class).stream().allMatch(JmsListeners.class::isInstance),
+                "the listeners of your own JmsListenerEndpointRegistry would get no transaction. Inject the one of @EnableJms instead");
+            if (!isRecording) {
+                acks().requirePushesIn(Transactor.of(sql().database()));
+            }
+        } catch (IllegalArgumentException e) {
+            throw new IllegalStateException("lockstep.jms.transactional is refused: " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package dev.lockstep.spring;
+
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.springframework.beans.factory.NoSuchBeanDefinitionException;
+import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+import org.springframework.transaction.annotation.TransactionManagementConfigurer;
+import org.springframework.transaction.interceptor.DefaultTransactionAttribute;
+import org.springframework.transaction.interceptor.TransactionAttribute;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
+import org.springframework.util.Assert;
+import org.springframework.util.StringUtils;
+
+/** Reads the {@code @Transactional} of a listener, which chooses the isolation, the timeout and the manager of its transactions. */
+@NullMarked
+record ListenerTransactions(ConfigurableListableBeanFactory beans) {
+    /** With any other propagation, a listener's work would not be in the transaction of its ack. */
+    private static final Set<Integer> JOINING = Set.of(TransactionDefinition.PROPAGATION_REQUIRED,
+        TransactionDefinition.PROPAGATION_SUPPORTS, TransactionDefinition.PROPAGATION_MANDATORY);
+
+    TransactionAttribute declaredBy(Class<?> type, Method method) {
+        AnnotationTransactionAttributeSource annotations = new AnnotationTransactionAttributeSource(false);
+        annotations.setEmbeddedValueResolver(new AttributeResolver(beans)::resolve);
+        return Objects.requireNonNullElseGet(annotations.getTransactionAttribute(method, type), DefaultTransactionAttribute::new);
+    }
+
+    /** Throws an {@link IllegalArgumentException} if the listener's work would not commit with its ack. */
+    SpringTransactor transactor(String name, TransactionAttribute asked, Supplier<SqlPushes> sql,
+                                List<ListenerInterceptor<?>> interceptors) {
+        Assert.isTrue(JOINING.contains(asked.getPropagationBehavior()),
+            "its @Transactional must join the transaction of the ack. Remove its propagation");
+        Assert.isTrue(!asked.isReadOnly(), "its transaction cannot be read-only, because the ack writes");
+        DefaultTransactionDefinition definition = new DefaultTransactionDefinition(asked);
+        definition.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        definition.setName(name);
+        PlatformTransactionManager manager = StringUtils.hasText(asked.getQualifier())
+            ? BeanFactoryAnnotationUtils.qualifiedBeanOfType(beans, PlatformTransactionManager.class, asked.getQualifier())
+            : defaultManager();
+        return new SpringTransactor(manager, definition, sql.get(), interceptors);
+    }
+
+    /** The only or the primary manager, or else the one that {@code @Transactional} uses. */
+    private PlatformTransactionManager defaultManager() {
+        try {
+            return beans.getBean(PlatformTransactionManager.class);
+        } catch (NoSuchBeanDefinitionException noneOrSeveral) {
+            TransactionManagementConfigurer named = beans.getBeanProvider(TransactionManagementConfigurer.class).getIfUnique();
+            if (named != null && named.annotationDrivenTransactionManager() instanceof PlatformTransactionManager manager) {
+                return manager;
+            }
+            throw noneOrSeveral;
+        }
+    }
+}
