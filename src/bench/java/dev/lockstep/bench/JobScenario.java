@@ -50,6 +50,7 @@ record JobScenario(String name, Side product, String against, Side other, Durati
             new JobScenario("jobs-spring", spring, SCHEDULER, peer("SchedulerJobs", 0)),
             new JobScenario("jobs-spring-16", bench -> SpringJobs.lists(bench, "jobs_spring_16", 16), SCHEDULER, peer("SchedulerJobs", 0)),
             new JobScenario("jobs-spring-ordered", bench -> SpringJobs.single(bench, "jobs_spring_ordered", 100), "work queue", spring),
+            new JobScenario("jobs-spring-jms", bench -> SpringJobs.withJms(bench, "jobs_spring_jms"), "@LockstepListener", spring),
             new JobScenario("jobs-jpa-16", bench -> new HandlerJobs(bench, "jobs_jpa_16", 0).toWorkQueue(), "one a transaction",
                 bench -> new HandlerJobs(bench, "jobs_jpa", 0).toWorkQueue(), SLOW_COMMIT),
             new JobScenario("jobs-spring-jpa-16", bench -> SpringJobs.withJpa(bench, "jobs_spring_jpa_16", 16), "one a transaction",

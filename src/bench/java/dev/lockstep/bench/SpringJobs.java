@@ -6,6 +6,9 @@ import dev.lockstep.spring.LockstepListener;
 import dev.lockstep.spring.LockstepTemplate;
 import dev.lockstep.worker.spi.Message;
 import dev.lockstep.worker.spi.QueueDefinition;
+import jakarta.jms.JMSException;
+import jakarta.jms.Queue;
+import jakarta.jms.TextMessage;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.List;
@@ -13,6 +16,8 @@ import java.util.function.Function;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jms.annotation.JmsListener;
+import org.springframework.jms.core.JmsTemplate;
 import org.springframework.orm.jpa.EntityManagerFactoryUtils;
 
 /** Jobs for a listener of Spring Boot. It runs in the benchmark's JVM, as db-scheduler does. */
@@ -50,6 +55,16 @@ final class SpringJobs extends HandlerJobs {
         }
     }
 
+    @QueueDefinition(name = "${jobs}_next")
+    record JmsJobListener(JdbcTemplate jdbc, JmsTemplate jms) {
+        @JmsListener(destination = "${jobs}", concurrency = AT_ONCE + "-" + AT_ONCE)
+        void run(TextMessage message) throws JMSException {
+            String queue = ((Queue) message.getJMSDestination()).getQueueName();
+            jdbc.update("insert into " + queue + " (job) values (?)", message.getJMSMessageID());
+            jms.convertAndSend(queue + "_next", message.getText());
+        }
+    }
+
     private final ConfigurableApplicationContext application;
 
     private SpringJobs(Bench bench, String queue, int partitions, Function<Application, ConfigurableApplicationContext> start) {
@@ -61,6 +76,10 @@ final class SpringJobs extends HandlerJobs {
     /** With no partitions it is a work queue. */
     static SpringJobs single(Bench bench, String queue, int partitions) {
         return new SpringJobs(bench, queue, partitions, application -> application.start(Listener.class));
+    }
+
+    static SpringJobs withJms(Bench bench, String queue) {
+        return new SpringJobs(bench, queue, 0, application -> application.withJms().start(JmsJobListener.class));
     }
 
     static SpringJobs lists(Bench bench, String queue, int perList) {

@@ -3,6 +3,8 @@ package dev.lockstep.spring;
 import dev.lockstep.internal.OpenConnectionRepository;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import javax.sql.DataSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -39,6 +41,7 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
     private final DataSource database;
     private final ConnectionHolder holder;
     private final boolean followsPush;
+    private final Set<TransactionSynchronization> followers = new LinkedHashSet<>();
     private Start start = Start.UNUSED;
     private boolean hasAutocommitted;
     private boolean hasPushed;
@@ -126,6 +129,11 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
         whenCommitted = action;
     }
 
+    /** Calls {@code beforeCommit} and {@code afterCompletion} for this method. Spring would not if it is {@code NESTED}. */
+    void add(TransactionSynchronization follower) {
+        followers.add(follower);
+    }
+
     @Override
     public int getOrder() {
         return HIGHEST_PRECEDENCE;
@@ -135,6 +143,7 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
     @Override
     public void beforeCommit(boolean readOnly) {
         isCompleting = true;
+        followers.forEach(follower -> follower.beforeCommit(readOnly));
         if (!hasPushed) {
             return;
         }
@@ -189,10 +198,10 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
     private void commit() {
         hasEnded = true;
         if (hasPushed) {
-            end("commit", Connection::commit);
+            end(STATUS_COMMITTED, Connection::commit);
             whenCommitted.run();
         } else if (followsPush && !isRollbackOnly && hasOwnTransaction()) {
-            end("commit", Connection::commit);
+            end(STATUS_COMMITTED, Connection::commit);
         }
     }
 
@@ -205,7 +214,7 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
         if (hasPushed) {
             JpaSession.dropLostChanges(database);
         }
-        end("rollback", connection -> {
+        end(STATUS_ROLLED_BACK, connection -> {
             if (start != Start.SAVEPOINT) {
                 connection.rollback();
                 return;
@@ -231,11 +240,13 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
         void apply(Connection connection) throws SQLException;
     }
 
-    private void end(String task, Ending ending) {
+    private void end(int success, Ending ending) {
         Connection connection = holder.getConnection();
+        int status = STATUS_UNKNOWN;
         try {
             try {
                 ending.apply(connection);
+                status = success;
             } finally {
                 if (start == Start.AUTOCOMMIT && !connection.isClosed()) {
                     // after a failure, switching autocommit on would commit what is left
@@ -244,7 +255,11 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
                 }
             }
         } catch (SQLException e) {
-            throw new UncategorizedSQLException(task, null, e);
+            throw new UncategorizedSQLException(success == STATUS_COMMITTED ? "commit" : "rollback", null, e);
+        } finally {
+            for (TransactionSynchronization follower : followers) {
+                follower.afterCompletion(status);
+            }
         }
     }
 }

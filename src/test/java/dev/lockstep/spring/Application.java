@@ -89,6 +89,11 @@ public final class Application {
             .with("spring.jpa.properties.jakarta.persistence.validation.mode", "none");
     }
 
+    /** With a {@code JmsTemplate} and {@code @JmsListener}s that join transactions. */
+    public Application withJms() {
+        return using("LockstepJms", "Jms").with("lockstep.jms.transactional", true);
+    }
+
     public ConfigurableApplicationContext start(Class<?>... beans) {
         Class<?>[] chosen = ImportCandidates.load(AutoConfiguration.class, null).getCandidates().stream()
             .filter(name -> automatic.contains(ClassUtils.getShortName(name).replace("AutoConfiguration", "")))

@@ -9,14 +9,22 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.event.TransactionPhase;
 
 /** A small program that nests transactions, and in them writes rows, pushes and fails. Its seed decides everything. */
-record Program(int seed, boolean isListener, List<Statement> body) {
+record Program(int seed, Start start, List<Statement> body) {
     sealed interface Statement {
     }
 
     /** The last two persist a {@link Note} beside the row, or let the latest note refer to it. */
     enum Writer { JDBC, JPA, JPA_WITH_FLUSH, JPA_WITH_NOTE, JPA_BY_CASCADE }
 
-    enum Sender { PUSH, PUSH_ALL, TIMER }
+    enum Start { REQUEST, LOCKSTEP_LISTENER, JMS_LISTENER }
+
+    enum Sender {
+        PUSH, PUSH_ALL, TIMER, JMS_TEMPLATE, JMS_TRANSACTED, JMS_CLIENT;
+
+        boolean isJms() {
+            return name().startsWith("JMS");
+        }
+    }
 
     enum Phase { BEFORE_COMMIT, BEFORE_COMPLETION, AFTER_COMMIT, AFTER_COMPLETION }
 
@@ -45,8 +53,8 @@ record Program(int seed, boolean isListener, List<Statement> body) {
     static Program of(int seed, boolean hasJpa) {
         // the first numbers of neighboring seeds are alike
         Draw draw = new Draw(new Random(new Random(seed).nextLong() * 31 + seed), hasJpa);
-        boolean isListener = draw.chance(15);
-        return new Program(seed, isListener, isListener ? draw.block(1, false) : List.of(draw.method(0)));
+        Start start = draw.chance(25) ? draw.oneOf(Start.LOCKSTEP_LISTENER, Start.JMS_LISTENER) : Start.REQUEST;
+        return new Program(seed, start, start == Start.REQUEST ? List.of(draw.method(0)) : draw.block(1, false));
     }
 
     private static final class Draw {
@@ -103,7 +111,7 @@ record Program(int seed, boolean isListener, List<Statement> body) {
 
     @Override
     public String toString() {
-        return block(isListener ? "@LockstepListener" : "request", body);
+        return block(start.toString(), body);
     }
 
     private static String block(String head, List<Statement> body) {

@@ -13,6 +13,8 @@ import java.util.Set;
  *   <li>SQL that runs with autocommit before a method's first push is stored at once
  *   <li>another manager's transaction in a joined method commits its own rows and messages, unless that method has pushed before
  * </ul>
+ *
+ * <p>A JMS send outside a transaction, or in a read-only one, is stored whatever becomes of the rows.
  */
 final class ProgramBooks {
     /** A transaction that the program has declared. */
@@ -22,6 +24,8 @@ final class ProgramBooks {
         /** Whether Spring has begun it on Lockstep's data source. */
         final boolean isReal;
         final boolean hasOtherManager;
+        /** Whether a JMS send in it must commit with it, or be refused. */
+        boolean bindsJms = true;
         boolean hasFailed;
         boolean hasPushed;
         /** Something has gone wrong in it, so it may be refused. */
@@ -53,6 +57,7 @@ final class ProgramBooks {
         boolean isJdbc;
         boolean isAutocommitted;
         boolean isPushed;
+        boolean isSentAlone;
         boolean wasRowFirst;
 
         private Entry(String name, Declared declared, boolean isInCallback) {
@@ -87,7 +92,7 @@ final class ProgramBooks {
         for (Entry entry : entries) {
             boolean row = rows.contains(entry.name);
             boolean message = messages.contains(entry.name);
-            if (!isAllowed(entry, row, message)) {
+            if (entry.isSentAlone ? !message || !isAllowed(entry, row, false) : !isAllowed(entry, row, message)) {
                 found.add(entry.name + ": " + (row ? "a row" : "no row") + " and " + (message ? "a message" : "no message"));
             }
         }

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.event.TransactionPhase;
 import org.springframework.transaction.support.DefaultTransactionStatus;
@@ -26,7 +27,7 @@ final class ProgramRun {
     /** The {@code entities} are null without JPA. With autocommit, a push in an {@code afterCommit} callback is refused. */
     record Beans(LockstepTemplate lockstep, JdbcTemplate jdbc, EntityManager entities, PlatformTransactionManager manager,
                  PlatformTransactionManager otherManager, ApplicationEventPublisher events, String queue,
-                 boolean hasAutocommitInCallbacks) {
+                 boolean hasAutocommitInCallbacks, JmsSenders jms) {
     }
 
     /** The application's listener for the phase runs the action. */
@@ -52,7 +53,7 @@ final class ProgramRun {
 
     final Program program;
     final ProgramBooks books = new ProgramBooks();
-    /** The transaction of the {@code @LockstepListener}, if one runs the program. */
+    /** The transaction of the listener, if one runs the program. */
     final Declared ofListener = new Declared(null, true, false);
     private final Beans beans;
     /** After a failed statement or an entity that nobody writes, a finished transaction's connection may be refused. */
@@ -72,6 +73,15 @@ final class ProgramRun {
     void runAsListener() {
         Place place = new Place(ofListener, false, true);
         run(program.body(), place, Phases.of(place));
+    }
+
+    /** Returns the reply. */
+    String runAsJmsListener() {
+        runAsListener();
+        Entry reply = books.enter(program.seed() + "-reply", ofListener, false);
+        reply.isPushed = true;
+        ofListener.hasPushed = true;
+        return reply.name;
     }
 
     private void runCaught(List<Statement> body, Place place, Phases phases) {
@@ -164,11 +174,16 @@ final class ProgramRun {
     }
 
     private void push(Entry entry, Program.Sender sender, Place place) {
+        if (sender.isJms() && !bindsJms(place)) {
+            sendAlone(entry, sender);
+            return;
+        }
         try {
             switch (sender) {
                 case PUSH -> beans.lockstep().push(beans.queue(), entry.name);
                 case PUSH_ALL -> beans.lockstep().pushAll(beans.queue(), List.of(entry.name));
-                default -> beans.lockstep().timer(Timer.schedule(beans.queue(), entry.name, Duration.ofDays(1), entry.name, 1));
+                case TIMER -> beans.lockstep().timer(Timer.schedule(beans.queue(), entry.name, Duration.ofDays(1), entry.name, 1));
+                default -> beans.jms().send(sender, entry.name);
             }
         } catch (RuntimeException refusal) {
             checkRefusal(refusal, place);
@@ -178,6 +193,28 @@ final class ProgramRun {
         if (entry.declared != null) {
             entry.declared.root().hasPushed = true;
         }
+    }
+
+    private static boolean bindsJms(Place place) {
+        Declared root = place.declared() == null ? null : place.declared().root();
+        return root != null && root.bindsJms && (root.isReal || !TransactionSynchronizationManager.isCurrentTransactionReadOnly());
+    }
+
+    /** Uses no transacted session, such as a listener's, because Spring decides when that commits. */
+    private void sendAlone(Entry entry, Program.Sender sender) {
+        try {
+            if (program.start() == Program.Start.JMS_LISTENER || sender == Program.Sender.JMS_TRANSACTED) {
+                beans.jms().sendInOwnSession(entry.name);
+            } else {
+                beans.jms().send(sender, entry.name);
+            }
+        } catch (RuntimeException refusal) {
+            if (!TransactionSynchronizationManager.hasResource(((JdbcTransactionManager) beans.otherManager()).getDataSource())) {
+                books.noteWrongRefusal(refusal);
+            }
+            throw refusal;
+        }
+        entry.isSentAlone = true;
     }
 
     private void checkRefusal(RuntimeException refusal, Place place) {
@@ -274,14 +311,19 @@ final class ProgramRun {
                 return status.isNewSynchronization() ? Place.NOWHERE : outer;
             }
             if (status.isNewTransaction() && !method.hasOtherManager()) {
-                return new Place(new Declared(null, true, false), false, !method.isReadOnly());
+                return declare(true, !method.isReadOnly(), !method.isReadOnly());
             }
             if (around == null) {
-                return outer.isInCallback() ? outer
-                    : new Place(new Declared(null, false, method.hasOtherManager()), false, outer.isPlain());
+                return outer.isInCallback() ? outer : declare(false, outer.isPlain(), outer.isPlain() || status.isNewTransaction());
             }
             around.root().isSplit |= status.isNewTransaction() && !around.root().isReal && !around.root().hasPushed;
             return status.hasSavepoint() ? new Place(new Declared(around, false, false), false, outer.isPlain()) : outer;
+        }
+
+        private Place declare(boolean isReal, boolean isPlain, boolean bindsJms) {
+            Declared declared = new Declared(null, isReal, method.hasOtherManager());
+            declared.bindsJms = bindsJms;
+            return new Place(declared, false, isPlain);
         }
 
         private Phases ownPhases(DefaultTransactionStatus status) {

@@ -4,7 +4,9 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.spring.Program.Start;
 import dev.lockstep.spring.ProgramRun.Published;
+import dev.lockstep.step.Ack;
 import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
@@ -34,6 +36,8 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.IsolationLevelDataSourceRouter;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.jms.annotation.JmsListener;
+import org.springframework.messaging.handler.annotation.SendTo;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.event.TransactionPhase;
@@ -48,6 +52,12 @@ class SpringProgramsIT extends OnSharedServer {
         @LockstepListener(queue = "${queue}", group = "g")
         void run(int seed) {
             waiting.remove(seed).runAsListener();
+        }
+
+        @JmsListener(destination = "${jms-queue}")
+        @SendTo("${messages}")
+        String runAndReply(String seed) {
+            return waiting.remove(Integer.valueOf(seed)).runAsJmsListener();
         }
 
         @TransactionalEventListener(phase = TransactionPhase.BEFORE_COMMIT)
@@ -79,8 +89,10 @@ class SpringProgramsIT extends OnSharedServer {
 
     private final TestDatabase database = TestDatabase.ofTestServer();
     private final TestQueue jobs = new TestQueue("retryLimit", 0);
+    private final TestQueue jmsJobs = new TestQueue("retryLimit", 0, "ordered", false);
     private final TestQueue messages = new TestQueue();
-    private final Application application = new Application().with("queue", jobs.name());
+    private final Application application =
+        new Application().withJms().with("queue", jobs.name()).with("jms-queue", jmsJobs.name()).with("messages", messages.name());
 
     @SpringTest
     void withJdbc() {
@@ -151,14 +163,17 @@ class SpringProgramsIT extends OnSharedServer {
         context.getBeanFactory().initializeBean(other, "other");
         ProgramRun.Beans beans = new ProgramRun.Beans(context.getBean(LockstepTemplate.class), context.getBean(JdbcTemplate.class),
             jpa == null ? null : SharedEntityManagerCreator.createSharedEntityManager(jpa),
-            context.getBean(PlatformTransactionManager.class), other, context, messages.name(), jpa != null && autoCommit);
+            context.getBean(PlatformTransactionManager.class), other, context, messages.name(), jpa != null && autoCommit,
+            new JmsSenders(context, messages.name()));
         List<ProgramRun> runs = IntStream.of(seeds).mapToObj(seed -> new ProgramRun(Program.of(seed, jpa != null), beans)).toList();
 
         Map<Integer, ProgramRun> waiting = context.getBean(Listeners.class).waiting;
-        runs.stream().filter(run -> run.program.isListener()).forEach(run -> waiting.put(run.program.seed(), run));
-        List.copyOf(waiting.keySet()).forEach(jobs::push);
-        runs.stream().filter(run -> !run.program.isListener()).forEach(ProgramRun::runAsRequest);
-        await().atMost(Duration.ofMinutes(3)).until(() -> waiting.isEmpty() && jobs.depth("g") == 0);
+        runs.stream().filter(run -> run.program.start() != Start.REQUEST).forEach(run -> {
+            waiting.put(run.program.seed(), run);
+            (run.program.start() == Start.JMS_LISTENER ? jmsJobs : jobs).push(run.program.seed());
+        });
+        runs.stream().filter(run -> run.program.start() == Start.REQUEST).forEach(ProgramRun::runAsRequest);
+        await().atMost(Duration.ofMinutes(3)).until(() -> waiting.isEmpty() && jobs.depth("g") == 0 && jmsJobs.depth(Ack.QUEUE_MODE) == 0);
         return runs;
     }
 
@@ -169,7 +184,8 @@ class SpringProgramsIT extends OnSharedServer {
         messages.drain("g").forEach(message -> assertTrue(sent.add(message), message + " was sent twice"));
         sent.addAll(database.texts("delete from lockstep.timer where queue_name = ? returning timer_key", messages.name()));
         Set<String> dead = Set.copyOf(database.texts(
-            "select payload from lockstep.dead_letter d join lockstep.queue q on q.id = d.queue_id where q.name = ?", jobs.name()));
+            "select payload from lockstep.dead_letter d join lockstep.queue q on q.id = d.queue_id where q.name in (?, ?)",
+            jobs.name(), jmsJobs.name()));
         assertFalse(runs.size() > 100 && sent.size() < runs.size() / 5, "only " + sent.size() + " messages were stored");
 
         List<String> broken = new ArrayList<>();

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
     final class Versions implements TestTemplateInvocationContextProvider {
         /** CI runs these classes with both versions, because they cover what differs: Jackson, Hibernate, Artemis, health and retries. */
         private static final Set<Class<?>> DIFFERING = Set.of(SpringChangedPayloadsIT.class, SpringFromJmsIT.class,
-            SpringHibernateIT.class, SpringJoinedIT.class, SpringLifecycleIT.class,
+            SpringHibernateIT.class, SpringJmsStartIT.class, SpringJoinedIT.class, SpringLifecycleIT.class,
             SpringPayloadsIT.class, SpringRetriedIT.class, SpringTransactionsIT.class);
 
         @Override

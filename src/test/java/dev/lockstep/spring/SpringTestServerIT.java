@@ -32,6 +32,7 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jms.core.JmsTemplate;
 import org.springframework.test.context.DynamicPropertyRegistrar;
 import org.springframework.test.context.support.DynamicPropertyRegistrarBeanInitializer;
 import org.springframework.test.util.ReflectionTestUtils;
@@ -190,7 +191,16 @@ class SpringTestServerIT extends OnSharedServer {
             assertDelivers("hello");
             assertResets();
             assertDelivers("seed", "hello");
+            assertDeliversWithJms();
         });
+    }
+
+    private void assertDeliversWithJms() {
+        try (ConfigurableApplicationContext context = application.withJms().with("queue", "jms").start(SpringJmsStartIT.Listener.class)) {
+            context.getBean(TransactionTemplate.class)
+                .executeWithoutResult(status -> context.getBean(JmsTemplate.class).convertAndSend("jms", "hello"));
+            await().until(() -> context.getBean(SpringJmsStartIT.Listener.class).got.equals(List.of("hello true")));
+        }
     }
 
     private void assertResets() {
