@@ -119,6 +119,7 @@ enum BootVersion {
             loader = new Loader(title, path.toArray(URL[]::new));
             // DriverManager looks for drivers only once
             Class.forName("org.postgresql.Driver", true, loader);
+            Class.forName("org.h2.Driver", true, loader);
             loader.loadClass(Awaitility.class.getName()).getMethod("setDefaultTimeout", Duration.class).invoke(null, Duration.ofMinutes(1));
         }
         return loader;

@@ -7,13 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.step.Ack;
+import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.CountingProxy;
 import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
-import jakarta.jms.JMSException;
 import jakarta.jms.Session;
 import java.io.IOException;
 import java.time.Duration;
@@ -42,9 +42,10 @@ import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
 import org.springframework.jms.config.JmsListenerContainerFactory;
 import org.springframework.jms.config.JmsListenerEndpointRegistry;
 import org.springframework.jms.config.SimpleJmsListenerContainerFactory;
+import org.springframework.jms.config.SimpleJmsListenerEndpoint;
 import org.springframework.jms.connection.JmsTransactionManager;
 import org.springframework.jms.core.JmsTemplate;
-import org.springframework.jms.listener.MessageListenerContainer;
+import org.springframework.jms.listener.DefaultMessageListenerContainer;
 import org.springframework.messaging.handler.annotation.Header;
 import org.springframework.messaging.handler.annotation.SendTo;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -154,6 +155,23 @@ class SpringJmsListenersIT extends OnSharedServer {
         }
     }
 
+    public interface Subscriber {
+        void onNews(String text);
+    }
+
+    static class BehindInterface implements Subscriber {
+        @Autowired
+        private JdbcTemplate jdbc;
+
+        @Override
+        @Transactional
+        @JmsListener(destination = "${jobs}", subscription = "${jobs}")
+        public void onNews(String text) {
+            jdbc.update("insert into spring_row (name) values (?)", "subscriber " + text);
+            assertEquals("good", text);
+        }
+    }
+
     /** The application's own container, of the kind that a property names. */
     static class Containers {
         final List<Throwable> handled = new CopyOnWriteArrayList<>();
@@ -168,6 +186,10 @@ class SpringJmsListenersIT extends OnSharedServer {
             containers.setSessionAcknowledgeMode(kind.equals("client") ? Session.CLIENT_ACKNOWLEDGE : Session.AUTO_ACKNOWLEDGE);
             if (kind.equals("database")) {
                 polling.setTransactionManager(database);
+            } else if (kind.equals("uncached")) {
+                // a stop does not end the receive of such a container
+                polling.setCacheLevel(DefaultMessageListenerContainer.CACHE_NONE);
+                polling.setReceiveTimeout(60_000L);
             } else if (kind.equals("jms")) {
                 polling.setTransactionManager((PlatformTransactionManager) context.getAutowireCapableBeanFactory()
                     .initializeBean(new JmsTransactionManager(factory), "jms"));
@@ -246,6 +268,34 @@ class SpringJmsListenersIT extends OnSharedServer {
     }
 
     @SpringTest
+    void aSubscriberBehindAnInterfaceAndAListenerThatIsRegisteredLateAreAtomicToo() {
+        try (ConfigurableApplicationContext context = application(0).with("spring.aop.proxy-target-class", false)
+                .with("spring.jms.pub-sub-domain", true).with("spring.jms.subscription-durable", true)
+                .with("spring.jms.client-id", jobs.name()).start(BehindInterface.class)) {
+            JmsListenerEndpointRegistry registry = context.getBean(JmsListenerEndpointRegistry.class);
+            await().until(((DefaultMessageListenerContainer) registry.getListenerContainers().iterator().next())
+                ::isRegisteredWithDestination);
+            List.of("bad", "good").forEach(text -> context.getBean(JmsTemplate.class).convertAndSend(jobs.name(), text));
+
+            SimpleJmsListenerEndpoint late = new SimpleJmsListenerEndpoint();
+            late.setId("late");
+            late.setDestination(jobs.name());
+            late.setMessageListener(message -> {
+                context.getBean(JdbcTemplate.class).update("insert into spring_row (name) values ('late')");
+                throw new IllegalStateException("no stamps");
+            });
+            DefaultJmsListenerContainerFactory containers = new DefaultJmsListenerContainerFactory();
+            containers.setConnectionFactory(context.getBean(ConnectionFactory.class));
+            registry.registerListenerContainer(late, containers, true);
+            run("job");
+            String ofTopic = "/api/v1/dlq?queue=topic." + jobs.name();
+            await().until(() -> Broker.ofTestServer().http().get(ofTopic).json().get("messages").size() == 1 && !Row.names().isEmpty());
+            assertTrue(deadLetters().contains("no stamps"), deadLetters());
+            assertEquals(List.of("subscriber good"), Row.names());
+        }
+    }
+
+    @SpringTest
     void transactionalChoosesTheIsolationAndTheTimeout() {
         try (ConfigurableApplicationContext context = application(0).start(Strict.class, Service.class)) {
             assertEquals(List.of("sent isolation", "serializable"), run("isolation", "slow", "always"));
@@ -299,13 +349,11 @@ class SpringJmsListenersIT extends OnSharedServer {
     }
 
     @SpringTest(BootVersion.THREE)
-    void aMessageThatArrivesDuringAStopCountsNoAttempt() throws JMSException {
+    void aMessageThatArrivesDuringAStopCountsNoAttempt() {
         try (ConfigurableApplicationContext context =
-                application(0).with("spring.jms.listener.receive-timeout", "3s").start(Plain.class, Service.class);
-                Connection other = context.getBean(ConnectionFactory.class).createConnection()) {
-            // Spring's cache shares one connection, which therefore goes on delivering
-            other.start();
-            MessageListenerContainer container = context.getBean(JmsListenerEndpointRegistry.class).getListenerContainer("shop");
+                application(0).with("container", "uncached").start(Plain.class, Service.class, Containers.class)) {
+            DefaultMessageListenerContainer container =
+                (DefaultMessageListenerContainer) context.getBean(JmsListenerEndpointRegistry.class).getListenerContainer("shop");
             run("first");
             await().until(() -> Thread.getAllStackTraces().values().stream().map(Arrays::toString)
                 .anyMatch(stack -> stack.contains("JmsConsumer.receive") && stack.contains("DefaultMessageListenerContainer")));
@@ -314,6 +362,7 @@ class SpringJmsListenersIT extends OnSharedServer {
             jobs.push("second");
             await().until(stopped::isDone);
             assertEquals(List.of("first 1"), Row.names());
+            container.setReceiveTimeout(500);
             container.start();
             await().until(() -> jobs.depth(Ack.QUEUE_MODE) == 0);
             assertEquals(List.of("first 1", "second 1"), Row.names());
