@@ -55,7 +55,7 @@ final class SqlDelivery implements Delivery {
 
     @Override
     public void blame(Throwable cause) {
-        failure = AckError.write(AckError.describe(cause), cause);
+        failure = Objects.requireNonNull(AckError.write(AckError.describe(cause), cause));
     }
 
     @Override
