@@ -2,7 +2,7 @@ package dev.lockstep.spring;
 
 import dev.lockstep.client.Transactor;
 import dev.lockstep.client.internal.ResultAcks;
-import dev.lockstep.jms.message.Delivery;
+import dev.lockstep.jms.message.JmsDelivery;
 import dev.lockstep.jms.message.JmsMessage;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -36,7 +36,7 @@ record JmsCalls(String name, Object listener, BooleanSupplier accepts, SpringTra
 
     @Override
     public void onMessage(Message message, Session session) throws JMSException {
-        Delivery delivery = ((JmsMessage) message).delivery().orElseThrow();
+        JmsDelivery delivery = ((JmsMessage) message).delivery().orElseThrow();
         Call call = new Call(message, session, delivery);
         if (sql.context().hasManager()) {
             call.runInTransactionOfContainer();
@@ -53,10 +53,10 @@ record JmsCalls(String name, Object listener, BooleanSupplier accepts, SpringTra
     private final class Call implements Transactor.Work, Transactor.Ending {
         private final Message message;
         private final Session session;
-        private final Delivery delivery;
+        private final JmsDelivery delivery;
         private boolean hasCalled;
 
-        Call(Message message, Session session, Delivery delivery) {
+        Call(Message message, Session session, JmsDelivery delivery) {
             this.message = message;
             this.session = session;
             this.delivery = delivery;

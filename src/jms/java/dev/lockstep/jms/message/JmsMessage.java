@@ -28,7 +28,7 @@ public class JmsMessage extends MessageProperties {
     private int priority = DEFAULT_PRIORITY;
     private boolean redelivered;
     private Failures.Action acknowledgement = () -> { };
-    private @Nullable Delivery delivery;
+    private @Nullable JmsDelivery delivery;
 
     /** The kind of body, as the header {@code jms-body} names it. */
     String kind() {
@@ -62,12 +62,12 @@ public class JmsMessage extends MessageProperties {
         acknowledgement = session;
     }
 
-    public void deliverAs(Delivery received) {
+    public void deliverAs(JmsDelivery received) {
         delivery = received;
     }
 
     /** Empty unless the message was received. */
-    public Optional<Delivery> delivery() {
+    public Optional<JmsDelivery> delivery() {
         return Optional.ofNullable(delivery);
     }
 

@@ -3,7 +3,7 @@ package dev.lockstep.jms.session;
 import dev.lockstep.jms.broker.Provider;
 import dev.lockstep.jms.broker.Receipt;
 import dev.lockstep.jms.broker.SqlTransaction;
-import dev.lockstep.jms.message.Delivery;
+import dev.lockstep.jms.message.JmsDelivery;
 import dev.lockstep.step.AckError;
 import jakarta.jms.JMSException;
 import java.util.List;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** A received message whose ack is written in a {@link SqlTransaction}. */
 @NullMarked
-final class SqlDelivery implements Delivery {
+final class SqlDelivery implements JmsDelivery {
     private final SessionWork session;
     private final Provider provider;
     private final Receipt receipt;

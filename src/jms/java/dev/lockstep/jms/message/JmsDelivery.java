@@ -5,7 +5,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Lets a framework run a received message in database transactions of its own, and say why they have failed. */
 @NullMarked
-public interface Delivery {
+public interface JmsDelivery {
     /** Takes the message from its session. The caller then acks it, and calls {@link #end}. False if a transaction has acked it. */
     boolean takeOver();
 
