@@ -1,6 +1,7 @@
 package dev.lockstep.worker;
 
 import dev.lockstep.filter.WhereParser;
+import dev.lockstep.hold.PoolRule;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.error.Refusal;
@@ -26,6 +27,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The checked options of a handler.
@@ -169,14 +171,32 @@ record HandlerPlan(String name, String queue, String group, Boolean fromStart, M
      * @throws IllegalStateException if the pool is too small for all these handlers together; the message says what to set
      */
     static void requirePool(List<HandlerPlan> plans, int poolMax) {
-        int concurrency = plans.stream().filter(HandlerPlan::isTransactional).mapToInt(HandlerPlan::concurrency).sum();
-        int needed = concurrency + SPARE_CONNECTIONS + Cell.all().size();
+        int concurrency = transactionalSlots(plans);
+        int needed = poolFor(plans);
         if (concurrency > 0 && needed > poolMax) {
             throw new IllegalStateException("transactional handlers work on " + concurrency + " messages at once and need at least " + needed
                 + " database connections; the pool has " + poolMax + ". Set LOCKSTEP_POOL_MAX to " + needed
                 + " or more (on Payara Server: asadmin create-system-properties lockstep.pool.max=" + needed + ", and restart the domain),"
                 + " because other calls need connections too, or lower the concurrency of the handlers");
         }
+    }
+
+    /** The same check with beans that share the pool, and so count together as one handler. */
+    static void requirePool(List<HandlerPlan> reserving, List<HandlerPlan> sharing, int poolMax) {
+        int together = poolRule(reserving, sharing, poolMax).leastTurns();
+        requirePool(Stream.concat(reserving.stream(), sharing.stream().limit(1).map(plan -> plan.withConcurrency(together))).toList(), poolMax);
+    }
+
+    static PoolRule poolRule(List<HandlerPlan> reserving, List<HandlerPlan> sharing, int poolMax) {
+        return new PoolRule(poolFor(reserving), sharing.stream().map(HandlerPlan::concurrency).toList(), poolMax);
+    }
+
+    private static int poolFor(List<HandlerPlan> plans) {
+        return transactionalSlots(plans) + SPARE_CONNECTIONS + Cell.all().size();
+    }
+
+    private static int transactionalSlots(List<HandlerPlan> plans) {
+        return plans.stream().filter(HandlerPlan::isTransactional).mapToInt(HandlerPlan::concurrency).sum();
     }
 
     /** The checked {@link Retry} of a handler. */

@@ -3,6 +3,7 @@ package dev.lockstep.worker;
 import dev.lockstep.hold.HandlerQueue;
 import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.hold.RetryBarrier;
+import dev.lockstep.hold.SlotTurns;
 import dev.lockstep.internal.CallState;
 import dev.lockstep.internal.HotPartitionDetector;
 import dev.lockstep.internal.SequentialHandler;
@@ -13,6 +14,7 @@ import dev.lockstep.platform.error.LogText;
 import dev.lockstep.worker.UncountedFailures.LateFailures;
 import dev.lockstep.worker.spi.DeployedHandler;
 import dev.lockstep.worker.spi.HandlerRegistration.Selecting;
+import dev.lockstep.worker.spi.PoolSharing;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class Worker implements RunningHandler {
     /** The beans that all workers use. No message is taken while the server is {@code suspended}. */
     record Services(TransactionalMode transactional, RegularMode regular, MessageSource.Services sources, HandlerCall.Services calls,
-                    WorkerThreads threads, BooleanSupplier suspended) {
+                    WorkerThreads threads, BooleanSupplier suspended, SlotTurns sharedTurns) {
     }
 
     private static final System.Logger LOG = System.getLogger(Worker.class.getName());
@@ -42,6 +44,9 @@ final class Worker implements RunningHandler {
     private final LeaseReleases releases;
     private final MessageDispatcher dispatcher;
     private final boolean isSequential;
+    private final boolean sharesPool;
+    /** Without a limit, unless the handler shares the pool. */
+    private final SlotTurns turns;
     private final Completer completer;
     /** The state of a slot without work. No event tells which messages a handler selects, so its slots do not wait for one. */
     private final State resting;
@@ -71,7 +76,10 @@ final class Worker implements RunningHandler {
         this.releases = new LeaseReleases(this, barrier, services.sources());
         LeasingSource leasing = new LeasingSource(this, queue, barrier, releases, selecting, services.sources());
         this.dispatcher = new MessageDispatcher(this, queue, leasing, services.sources());
-        this.isSequential = (selecting == null ? handler.handler() : selecting.handler()) instanceof SequentialHandler;
+        Object code = selecting == null ? handler.handler() : selecting.handler();
+        this.isSequential = code instanceof SequentialHandler;
+        this.sharesPool = plan.isTransactional() && code instanceof PoolSharing sharing && sharing.sharesPool();
+        this.turns = sharesPool ? services.sharedTurns() : new SlotTurns();
         addSlots();
     }
 
@@ -81,12 +89,11 @@ final class Worker implements RunningHandler {
         }
     }
 
-    /** Starts more slots, or ends those that are too many once their message is settled. */
+    /** Adds slots for the next {@link #resume}, or ends those that are too many once their message is settled. */
     void setConcurrency(int concurrency) {
         plan = plan.withConcurrency(concurrency);
         addSlots();
         slots.stream().filter(slot -> !slot.isWanted()).forEach(Slot::cancelWait);
-        resume();
     }
 
     @Override
@@ -116,6 +123,10 @@ final class Worker implements RunningHandler {
     @Override
     public LateFailures lateFailures() {
         return lateFailures;
+    }
+
+    boolean sharesPool() {
+        return sharesPool;
     }
 
     boolean isStarted() {
@@ -190,6 +201,7 @@ final class Worker implements RunningHandler {
     void requestStop() {
         started = false;
         slots.forEach(Slot::cancelWait);
+        slots.forEach(slot -> slot.turn.skipLine());
     }
 
     boolean isIdle() {
@@ -225,6 +237,7 @@ final class Worker implements RunningHandler {
         return hotPartition.advice("Only one slot works: the");
     }
 
+    /** A slot that waits for its turn is {@code RUNNING}, without a thread. */
     private enum State { IDLE, WAITING, RUNNING }
 
     private final class Slot {
@@ -233,6 +246,7 @@ final class Worker implements RunningHandler {
         /** Of the latest call. */
         private volatile @Nullable Deadline deadline;
         private volatile Runnable endWait = () -> { };
+        private volatile SlotTurns.Turn turn = turns.newTurn(this::begin);
 
         Slot(int number) {
             this.number = number;
@@ -245,12 +259,27 @@ final class Worker implements RunningHandler {
 
         private void startFrom(State from) {
             if (state.compareAndSet(from, State.RUNNING)) {
-                try {
-                    services.threads().execute(this::run);
-                } catch (RuntimeException | Error e) {
-                    state.set(State.IDLE);
-                    LOG.log(System.Logger.Level.WARNING, "a handler got no thread", e);
-                }
+                askForTurn();
+            }
+        }
+
+        private void askForTurn() {
+            SlotTurns.Turn next = turns.newTurn(this::begin);
+            turn = next;
+            next.ask();
+            // a stop that came just before has missed this turn
+            if (!started) {
+                next.skipLine();
+            }
+        }
+
+        private void begin() {
+            try {
+                services.threads().execute(this::run);
+            } catch (RuntimeException | Error e) {
+                turn.end();
+                state.set(State.IDLE);
+                LOG.log(System.Logger.Level.WARNING, "a handler got no thread", e);
             }
         }
 
@@ -295,7 +324,12 @@ final class Worker implements RunningHandler {
             if (latest != null && latest.isDue()) {
                 services.threads().execute(() -> latest.expire(this::giveUpThread));
             } else if (latest != null) {
-                latest.dueRescue().ifPresent(services.threads()::execute);
+                // read first: once the call has returned, the slot may have its next turn
+                SlotTurns.Turn ofCall = turn;
+                latest.dueRescue().ifPresent(rescue -> {
+                    ofCall.end();
+                    services.threads().execute(rescue);
+                });
             }
         }
 
@@ -303,6 +337,7 @@ final class Worker implements RunningHandler {
         private void giveUpThread() {
             overdue.add();
             overdue.advice().ifPresent(text -> LOG.log(System.Logger.Level.ERROR, "Handler {0}: {1}", plan.name(), text));
+            turn.end();
             state.set(State.IDLE);
         }
 
@@ -312,9 +347,11 @@ final class Worker implements RunningHandler {
 
         private void run() {
             Watch watch = new Watch();
+            SlotTurns.Turn own = turn;
             boolean waits = false;
+            boolean yields = false;
             try {
-                while (watch.takenOver().isEmpty() && mayTake()) {
+                while (!yields && watch.takenOver().isEmpty() && mayTake()) {
                     Optional<Assignment> taken = dispatcher.next();
                     if (taken.isEmpty()) {
                         break;
@@ -324,13 +361,19 @@ final class Worker implements RunningHandler {
                     } else {
                         services.regular().handle(Worker.this, releases, taken.get(), watch);
                     }
+                    yields = !own.mayGoOn();
                 }
                 waits = resting == State.WAITING && mayTake();
             } catch (RuntimeException | Error e) {
                 FAILURES.add(plan.name(), e);
             } finally {
                 if (watch.takenOver().isEmpty()) {
-                    rest(waits);
+                    own.end();
+                    if (yields) {
+                        askForTurn();
+                    } else {
+                        rest(waits);
+                    }
                 } else {
                     overdue.remove();
                     watch.takenOver().ifPresent(Deadline::markReturned);

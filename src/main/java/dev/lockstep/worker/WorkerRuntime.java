@@ -4,6 +4,9 @@ import dev.lockstep.hold.HandlerQueue;
 import dev.lockstep.hold.HeldMessages;
 import dev.lockstep.hold.LeaseRenewals;
 import dev.lockstep.hold.LeaseService;
+import dev.lockstep.hold.PoolRule;
+import dev.lockstep.hold.SharingNotice;
+import dev.lockstep.hold.SlotTurns;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.platform.configuration.Setting;
@@ -38,6 +41,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -103,6 +107,10 @@ public class WorkerRuntime extends HandlerHost {
     private Settings settings;
     private final Map<HandlerDeployment, List<Worker>> deployed = new HashMap<>();
     private final Map<HandlerDeployment, Waiting> waiting = new ConcurrentHashMap<>();
+    private final SlotTurns sharedTurns = new SlotTurns();
+    private final SharingNotice sharingNotice = new SharingNotice(System::nanoTime);
+    /** As of the latest start or change. A server that is stopping may not tell it any more. */
+    private int poolMax;
     private String lastRefusal;
 
     /** Runs before the handlers of this deployment are found. */
@@ -139,7 +147,7 @@ public class WorkerRuntime extends HandlerHost {
         Worker.Services services = new Worker.Services(transactional, regular,
             new MessageSource.Services(messages, leases, renewals, releases, transaction, pulls),
             new HandlerCall.Services(steps, sql, metrics, !settings.flag(Setting.JWT_READ_ONLY_PAYLOADS)), threads,
-            Cell.bound(threads::isSuspended)::get);
+            Cell.bound(threads::isSuspended)::get, sharedTurns);
         List<Worker> workers = handlers.stream().map(handler -> {
             HandlerPlan plan = HandlerPlan.of(handler.type(), handler.options(), handler.handler() instanceof ListAdapter);
             return new Worker(handler, plan,
@@ -191,7 +199,7 @@ public class WorkerRuntime extends HandlerHost {
     private synchronized void markStarted(List<Worker> starting, Runnable whenAllowed) {
         List<Worker> added = starting.stream().filter(worker -> !worker.isStarted()).toList();
         try {
-            requirePool(Stream.concat(all().stream().filter(Worker::isStarted), added.stream()).map(Worker::plan));
+            requirePool(Stream.concat(all().stream().filter(Worker::isStarted), added.stream()).toList(), Worker::plan);
         } catch (IllegalStateException e) {
             // the adapter tries its beans again and again
             if (!e.getMessage().equals(lastRefusal)) {
@@ -203,13 +211,32 @@ public class WorkerRuntime extends HandlerHost {
         lastRefusal = null;
         whenAllowed.run();
         added.forEach(Worker::markStarted);
+        divideThePool();
         if (!added.isEmpty() || !waiting.isEmpty()) {
-            threads.start(() -> all().forEach(Worker::resume), this::checkStarts);
+            threads.start(this::resume, this::checkStarts);
         }
     }
 
-    private void requirePool(Stream<HandlerPlan> plans) {
-        HandlerPlan.requirePool(plans.toList(), connections.use().map(ConnectionPool.Use::max).orElseGet(() -> (int) settings.number(Setting.POOL_MAX)));
+    private void resume() {
+        all().forEach(Worker::resume);
+        if (waiting.isEmpty()) {
+            sharingNotice.due().ifPresent(text -> LOG.log(System.Logger.Level.INFO, text));
+        }
+    }
+
+    private void requirePool(List<Worker> workers, Function<Worker, HandlerPlan> plan) {
+        poolMax = connections.use().map(ConnectionPool.Use::max).orElseGet(() -> (int) settings.number(Setting.POOL_MAX));
+        HandlerPlan.requirePool(workers.stream().filter(worker -> !worker.sharesPool()).map(plan).toList(),
+            workers.stream().filter(Worker::sharesPool).map(plan).toList(), poolMax);
+    }
+
+    /** Follows each start, stop and change of concurrency. */
+    private synchronized void divideThePool() {
+        List<Worker> started = all().stream().filter(Worker::isStarted).toList();
+        PoolRule rule = HandlerPlan.poolRule(started.stream().filter(worker -> !worker.sharesPool()).map(Worker::plan).toList(),
+            started.stream().filter(Worker::sharesPool).map(Worker::plan).toList(), poolMax);
+        sharedTurns.setLimit(rule.needsTurns() ? rule.turns() : SlotTurns.UNLIMITED);
+        sharingNotice.follow(rule);
     }
 
     @Override
@@ -219,9 +246,11 @@ public class WorkerRuntime extends HandlerHost {
 
     private synchronized void changeConcurrency(Class<?> handler, int concurrency) {
         List<Worker> changed = of(handler);
-        requirePool(all().stream().filter(worker -> worker.isStarted() || changed.contains(worker))
-            .map(worker -> changed.contains(worker) ? worker.plan().withConcurrency(concurrency) : worker.plan()));
+        requirePool(all().stream().filter(worker -> worker.isStarted() || changed.contains(worker)).toList(),
+            worker -> changed.contains(worker) ? worker.plan().withConcurrency(concurrency) : worker.plan());
         changed.forEach(worker -> worker.setConcurrency(concurrency));
+        divideThePool();
+        changed.forEach(Worker::resume);
     }
 
     private static void logStart(List<Worker> workers) {
@@ -286,6 +315,7 @@ public class WorkerRuntime extends HandlerHost {
             }
         }
         endUnusedThreads();
+        divideThePool();
     }
 
     private synchronized void endUnusedThreads() {

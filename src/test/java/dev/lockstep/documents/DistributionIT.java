@@ -15,6 +15,7 @@ import dev.lockstep.host.StockComparison;
 import dev.lockstep.host.Visitor;
 import dev.lockstep.host.WebApplications;
 import dev.lockstep.jms.ArchiveMessaging;
+import dev.lockstep.jms.ManyBeans;
 import dev.lockstep.platform.health.StopNotice;
 import dev.lockstep.testing.Distribution;
 import dev.lockstep.testing.Folders;
@@ -119,6 +120,7 @@ class DistributionIT {
                 () -> comparison.assertLimitsJson(10 << 20));
             ArchiveMessaging messaging = new ArchiveMessaging(http, management);
             assertAll(messaging::assertRunsBeans, messaging::assertABeanWaitsForItsQueue, messaging::assertLeavesAnOwnClientAlone,
+                () -> assertRunsManyBeans(management),
                 () -> messaging.assertLikeABroker(embeddedDatabase()), messaging::assertOnlyItsUsersDependOnIt);
         }
         RealmLogins.assertFollowTheUsersFile(visitor, home.resolve("standalone/configuration"));
@@ -210,6 +212,16 @@ class DistributionIT {
         await().failFast(() -> !launcher.isAlive())
             .until(() -> launcher.children().anyMatch(child -> child.info().commandLine().orElse("").contains(StopNotice.FOLDER)));
         assertDoesNotThrow(() -> new Socket("localhost", databasePort).close());
+    }
+
+    /** They share the pool with the two beans of mailbox.war. */
+    private void assertRunsManyBeans(Management management) throws IOException {
+        management.deploy(ManyBeans.archive("java:/jdbc/lockstep"));
+        try {
+            new ManyBeans(http.overNewConnections(), http, embeddedDatabase()).assertTakeTurns(management, ManyBeans.FULL_POOL + 8);
+        } finally {
+            management.execute("remove", request -> { }, "deployment", "crowd.war");
+        }
     }
 
     private TestDatabase embeddedDatabase() throws IOException {

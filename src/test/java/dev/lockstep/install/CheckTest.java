@@ -124,6 +124,17 @@ class CheckTest {
     }
 
     @Test
+    void countsTheBeansWithoutMaxSessionAsOne() {
+        server.withBeans(Stream.generate(() -> bean("", Map.of())).limit(30).toArray(Bean[]::new));
+        assertSays(check(), NOTE, "The 30 message-driven beans need 7 database connections");
+        assertSays(check(), NOTE, "take turns, unless the pool has 123");
+        assertGoesOn(check());
+
+        server.with("subsystem/resource-adapters/resource-adapter/lockstep-jms/config-properties/maxSession", "{'value': '4'}");
+        assertSays(check(), STOP, "LOCKSTEP_POOL_MAX=123");
+    }
+
+    @Test
     void warnsOfAPoolThatRequestsCanExhaust() {
         server.with(WORKER, "{'task-max-threads': 128}").with("subsystem/io/worker/lockstep", "{'task-max-threads': 64}")
             .withBeans(bean("", Map.of()));

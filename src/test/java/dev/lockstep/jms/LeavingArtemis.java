@@ -203,12 +203,15 @@ interface LeavingArtemis {
                 </j:assembly-descriptor></ejb-jar>"""), "jboss-ejb3.xml");
     }
 
-    /** Nine beans, and the default data source, which has no XA. */
+    /** Nine beans that reserve their connections, and the default data source, which has no XA. */
     private static WebArchive crowd() {
         String beans = IntStream.rangeClosed(1, 9).mapToObj(i -> """
             <message-driven><ejb-name>Idle%d</ejb-name><ejb-class>%s</ejb-class><activation-config><activation-config-property>
               <activation-config-property-name>destinationLookup</activation-config-property-name>
               <activation-config-property-value>java:app/idle</activation-config-property-value>
+            </activation-config-property><activation-config-property>
+              <activation-config-property-name>maxSession</activation-config-property-name>
+              <activation-config-property-value>4</activation-config-property-value>
             </activation-config-property></activation-config></message-driven>""".formatted(i, IdleBean.class.getName()))
             .collect(Collectors.joining());
         return ShrinkWrap.create(WebArchive.class, "crowd.war").addClass(IdleBean.class).addAsWebInfResource(new StringAsset(

@@ -38,6 +38,9 @@ final class Ledger implements AutoCloseable {
         <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
           <persistence-unit name="books"><jta-data-source>%s</jta-data-source></persistence-unit>
         </persistence>""";
+    private static final String FOUR_SESSIONS = """
+        <activation-config-property><activation-config-property-name>maxSession</activation-config-property-name>
+        <activation-config-property-value>4</activation-config-property-value></activation-config-property>""";
     private static final String BEAN = """
         <message-driven>
           <ejb-name>%1$s</ejb-name><ejb-class>%2$s</ejb-class><transaction-type>%3$s</transaction-type>
@@ -109,7 +112,7 @@ final class Ledger implements AutoCloseable {
     }
 
     void namesTheBeansThatThePoolHasNoRoomFor() throws IOException {
-        deployAsAtABoot(application(LOCKSTEP, IntStream.range(0, 9).mapToObj(i -> "ledger_" + i).toList()));
+        deployAsAtABoot(application(LOCKSTEP, IntStream.range(0, 9).mapToObj(i -> "ledger_" + i).toList(), FOUR_SESSIONS));
         assertEquals(2, metric("cannot_start"));
         List<JsonNode> items = awaitUrgent("cannot_start", LedgerBean.class.getName(), LedgerBean.class.getName());
         assertTrue(items.get(0).get("message").asText().contains("LOCKSTEP_POOL_MAX"));
@@ -177,8 +180,13 @@ final class Ledger implements AutoCloseable {
 
     /** The bean of a queue {@code …_own} manages its transactions itself. */
     private static WebArchive application(String dataSource, List<String> queues) {
+        return application(dataSource, queues, "");
+    }
+
+    private static WebArchive application(String dataSource, List<String> queues, String properties) {
         String beans = queues.stream().map(queue -> BEAN.formatted(queue, LedgerBean.class.getName(),
-            queue.endsWith("_own") ? "Bean" : "Container")).collect(Collectors.joining());
+            queue.endsWith("_own") ? "Bean" : "Container")).collect(Collectors.joining())
+            .replace("</activation-config>", properties + "</activation-config>");
         return ShrinkWrap.create(WebArchive.class, WAR).addPackage(Bookkeeper.class.getPackage())
             .addAsResource(new StringAsset(UNIT.formatted(dataSource)), "META-INF/persistence.xml")
             .addAsWebInfResource(new StringAsset("<ejb-jar xmlns='https://jakarta.ee/xml/ns/jakartaee' version='4.0'><enterprise-beans>"

@@ -56,6 +56,11 @@ class MessagingOnPayara {
         return MessageDrivenShop.archive();
     }
 
+    @Deployment(name = "crowd", testable = false, managed = false)
+    static WebArchive crowd() {
+        return ManyBeans.archive("jdbc/lockstep");
+    }
+
     @Deployment(name = "sources", testable = false, managed = false)
     static WebArchive sources() {
         return ShrinkWrap.create(WebArchive.class, "sources.war").addClass(TwoSourcesBean.class);
@@ -84,8 +89,24 @@ class MessagingOnPayara {
         }
     }
 
+    /** Before a test gives the adapter a {@code maxSession}. */
     @Test
     @Order(2)
+    void manyBeansTakeTurns() {
+        if (!isSwitched) {
+            server.installJms();
+        }
+        deployer.deploy("crowd");
+        try {
+            new ManyBeans(Http.ofTestServer(), Http.to(Integer.getInteger("test.http.port")), TestDatabase.ofTestServer())
+                .assertTakeTurns(() -> { });
+        } finally {
+            deployer.undeploy("crowd");
+        }
+    }
+
+    @Test
+    @Order(3)
     void anUpdateMovesFactoriesOnlyOnRequest() throws Exception {
         if (!isSwitched) {
             runsMessageDrivenBeans();
@@ -99,7 +120,7 @@ class MessagingOnPayara {
     }
 
     @Test
-    @Order(3)
+    @Order(4)
     void aFailureCountsUnlessTheApplicationIsStopping() {
         if (!isSwitched) {
             server.installJms();

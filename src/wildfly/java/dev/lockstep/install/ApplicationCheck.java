@@ -4,6 +4,7 @@ import dev.lockstep.install.Application.Bean;
 import dev.lockstep.install.Application.Definition;
 import dev.lockstep.jms.wildfly.DefinitionOptions;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -14,6 +15,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ApplicationCheck {
     private static final int USUAL_SESSIONS = 4;
+    /** The sessions that a bean reserves if neither it nor the adapter has a maxSession. All such beans count as one. */
+    private static final int SHARING = 0;
     /** And one for each cell. */
     private static final int SPARE_CONNECTIONS = 2;
 
@@ -131,19 +134,24 @@ final class ApplicationCheck {
     }
 
     private void pool(DataSourceCheck dataSources) {
-        int usual = number(adapterProperty("maxSession"), USUAL_SESSIONS);
+        int ofAdapter = number(adapterProperty("maxSession"), SHARING);
         List<Integer> sessions = survey.applications().stream().flatMap(application -> application.beans().stream())
             .filter(bean -> bean.isContainerManaged() && runsOnLockstep(bean.adapter()))
-            .map(bean -> number(bean.properties().getOrDefault("maxSession", ""), usual)).toList();
-        int needed = sessions.stream().mapToInt(Integer::intValue).sum() + SPARE_CONNECTIONS + survey.settings().cells();
-        dataSources.ofSharedPool(needed).ifPresent(findings::add);
+            .map(bean -> number(bean.properties().getOrDefault("maxSession", ""), ofAdapter)).toList();
+        int reserved = sessions.stream().mapToInt(Integer::intValue).sum() + SPARE_CONNECTIONS + survey.settings().cells();
+        int shared = USUAL_SESSIONS * Collections.frequency(sessions, SHARING);
+        int needed = reserved + Math.min(shared, USUAL_SESSIONS);
+        dataSources.ofSharedPool(reserved + shared).ifPresent(findings::add);
         if (sessions.isEmpty()) {
             return;
         }
+        int pool = survey.settings().poolMax();
         String text = "The " + (sessions.size() == 1 ? "one message-driven bean needs " : sessions.size() + " message-driven beans need ")
-            + needed + " database connections, and the pool has " + survey.settings().poolMax() + ".";
-        findings.add(needed <= survey.settings().poolMax()
-            ? Finding.note(text + " A bean without maxSession works on " + usual + " messages at once; Artemis' default is 15.")
+            + needed + " database connections, and the pool has " + pool + ".";
+        findings.add(needed <= pool
+            ? Finding.note(text + " A bean without maxSession works on " + (ofAdapter == SHARING ? USUAL_SESSIONS : ofAdapter)
+                + " messages at once; Artemis' default is 15."
+                + (reserved + shared > pool ? " Such beans take turns, unless the pool has " + (reserved + shared) + "." : ""))
             : Finding.stop(text + " Some would not start.", "Start the server with LOCKSTEP_POOL_MAX=" + needed
                 + " or more, or lower maxSession of the beans."));
     }

@@ -15,6 +15,7 @@ import jakarta.jms.JMSException;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.lang.management.ManagementFactory;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -33,7 +34,7 @@ final class BeanActivation {
     private final Provider provider;
     private final MessageEndpointFactory beans;
     private final BeanOptions options;
-    private final int usualConcurrency;
+    private final OptionalInt usualConcurrency;
     private final String bean;
     private final ServerTransport transport;
     private final BeanContext context;
@@ -43,7 +44,7 @@ final class BeanActivation {
     private volatile String renewalFailure = "";
     private volatile long renewalFailedAt;
 
-    BeanActivation(Provider provider, MessageEndpointFactory beans, BeanOptions options, int usualConcurrency) {
+    BeanActivation(Provider provider, MessageEndpointFactory beans, BeanOptions options, OptionalInt usualConcurrency) {
         this.provider = provider;
         this.beans = beans;
         this.context = new BeanContext(beans);
@@ -106,8 +107,9 @@ final class BeanActivation {
     private void start(JmsDestination destination) throws JMSException, NoSuchMethodException {
         Source source = options.open(provider, destination, beans.getEndpointClass(), this::notRenewed);
         try {
-            HandlerRegistration handler = new BeanHandler(beans, source, transport, provider.allowed(), context)
-                .start(options, usualConcurrency);
+            boolean sharesPool = usualConcurrency.isEmpty() && !options.hasMaxSession();
+            HandlerRegistration handler = new BeanHandler(beans, source, transport, provider.allowed(), context, sharesPool)
+                .start(options, usualConcurrency.orElse(BeanOptions.DEFAULT_SESSIONS));
             stop = () -> {
                 handler.close();
                 source.close();

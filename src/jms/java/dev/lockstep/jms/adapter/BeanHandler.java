@@ -12,6 +12,7 @@ import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.Message;
 import dev.lockstep.worker.spi.MessageHandler;
 import dev.lockstep.worker.spi.Mode;
+import dev.lockstep.worker.spi.PoolSharing;
 import dev.lockstep.worker.spi.Subscribe;
 import jakarta.ejb.EJBException;
 import jakarta.jms.MessageFormatException;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record BeanHandler(MessageEndpointFactory beans, Source source, ServerTransport transport, AllowedClasses allowed,
-                   BeanContext beanContext) implements MessageHandler<Message>, SequentialHandler {
+                   BeanContext beanContext, boolean sharesPool) implements MessageHandler<Message>, SequentialHandler, PoolSharing {
     static boolean isTransacted(MessageEndpointFactory beans) throws NoSuchMethodException {
         return beans.isDeliveryTransacted(MessageListener.class.getMethod("onMessage", jakarta.jms.Message.class));
     }

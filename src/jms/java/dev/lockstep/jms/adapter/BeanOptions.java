@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 /** The activation properties of a message-driven bean: the standard ones, and those of Artemis that have a meaning here. */
 @NullMarked
 public class BeanOptions implements ActivationSpec {
+    static final int DEFAULT_SESSIONS = 4;
+
     /** How the first activation ended. The server brings these options again for each later one. */
     volatile boolean deployed;
     volatile boolean refused;
@@ -173,6 +175,10 @@ public class BeanOptions implements ActivationSpec {
             lookup = Stream.of(bean.destination(), "java:comp/env/" + bean.destination()).filter(one -> find(one).isPresent()).findFirst()
                 .orElse(bean.destination());
         }
+    }
+
+    boolean hasMaxSession() {
+        return handler.containsKey("concurrency");
     }
 
     /** By their names in {@code QueueHandler} and {@code Retry}. A message that finds no bean in the pool would lose its place. */

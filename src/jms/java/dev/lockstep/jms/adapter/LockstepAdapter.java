@@ -9,6 +9,7 @@ import jakarta.resource.spi.ResourceAdapter;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.NullMarked;
@@ -20,7 +21,7 @@ public class LockstepAdapter implements ResourceAdapter {
     private final Map<Activation, BeanActivation> active = new ConcurrentHashMap<>();
     private final PayaraDefinitions definitions = new PayaraDefinitions();
     private String allowedClasses = "";
-    private int maxSession = 4;
+    private OptionalInt maxSession = OptionalInt.empty();
     private volatile @Nullable Provider provider;
 
     private record Activation(MessageEndpointFactory beans, ActivationSpec options) {
@@ -35,13 +36,13 @@ public class LockstepAdapter implements ResourceAdapter {
         return allowedClasses;
     }
 
-    /** The concurrency of beans that name none. */
+    /** The concurrency of beans that name none. Once it is set, they no longer share the connection pool. */
     public void setMaxSession(Integer value) {
-        maxSession = value;
+        maxSession = OptionalInt.of(value);
     }
 
     public Integer getMaxSession() {
-        return maxSession;
+        return maxSession.orElse(BeanOptions.DEFAULT_SESSIONS);
     }
 
     Provider provider() {
