@@ -13,6 +13,7 @@
     <module name="jakarta.servlet.api"/>
     <module name="org.jboss.as.controller"/>
     <module name="org.jboss.as.ee"/>
+    <module name="org.jboss.as.naming"/>
     <module name="org.jboss.as.server"/>
     <module name="org.jboss.as.web-common"/>
     <module name="org.jboss.dmr"/>

@@ -106,6 +106,15 @@ public class HostExtension implements Extension {
         return context.resolveExpressions(new ModelNode(new ValueExpression("${" + name + ":}"))).asString();
     }
 
+    private static AliasNames aliasNames(OperationContext context, Set<String> subsystems) throws OperationFailedException {
+        String names = setting(context, DataSourceAliases.SETTING);
+        ModelNode all = new ModelNode();
+        if (!names.isBlank()) {
+            subsystems.forEach(name -> all.get(name).set(configuration(context, name)));
+        }
+        return AliasNames.of(names, all);
+    }
+
     private static final class Addition extends AbstractBoottimeAddStepHandler {
         @Override
         protected void performBoottime(OperationContext context, ModelNode operation, ModelNode model) throws OperationFailedException {
@@ -120,6 +129,8 @@ public class HostExtension implements Extension {
             boolean isArchive = ArchiveRealm.isArchive(configuration(context, "undertow"));
             IgnoredSecurity security = new IgnoredSecurity(isArchive);
             DecodingHosts hosts = DecodingHosts.install(context.getCapabilityServiceTarget());
+            DataSourceAliases aliases = new DataSourceAliases(aliasNames(context, subsystems));
+            aliases.bind(context.getCapabilityServiceTarget());
             context.addStep(new AbstractDeploymentChainStep() {
                 @Override
                 protected void execute(DeploymentProcessorTarget target) {
@@ -135,6 +146,7 @@ public class HostExtension implements Extension {
                     }
                     target.addDeploymentProcessor(NAME, Phase.POST_MODULE, Integer.MAX_VALUE - 1, new SharedListener(root, limits, hosts));
                     target.addDeploymentProcessor(NAME, Phase.POST_MODULE, Integer.MAX_VALUE - 3, security);
+                    target.addDeploymentProcessor(NAME, Phase.POST_MODULE, Integer.MAX_VALUE - 4, aliases);
                     // No priority is free between the choice of a domain and its use. Of two equal ones, WildFly runs ours first, by name
                     realm.map(ApplicationLogins::new)
                         .ifPresent(logins -> target.addDeploymentProcessor(NAME, Phase.INSTALL, Phase.INSTALL_WAR_DEPLOYMENT, logins));

@@ -49,6 +49,8 @@ public enum Setting {
     JMS_ALLOWED_CLASSES("lockstep.jms.allowed-classes", Shape.text(""),
         "The classes that an `ObjectMessage` may hold, such as `com.example.**`, with commas between;"
             + " not on a server of your own (the server's)."),
+    DATA_SOURCE_ALIASES("lockstep.data-source-aliases", Shape.text(""),
+        "More JNDI names of Lockstep's data source, such as `java:/OrdersDS`, with commas between; only on WildFly (the server's)."),
     ALLOWED_HOSTS("lockstep.allowed-hosts", Shape.text(""),
         "The host names that clients use for this server, with commas between; its addresses and localhost always count."
             + " Without a list, names are checked where a web page could abuse them (docs/security.md)."),

@@ -34,8 +34,8 @@ class ConfigurationDocumentTest {
 
         Arrays.stream(Setting.values()).filter(setting -> setting.effect().contains("(the server's)"))
                 .filter(setting -> setting != Setting.PG_URL)
-                // the subsystem reads it itself, so that it also works with the configuration of an earlier release
-                .filter(setting -> setting != Setting.APPLICATION_MAX_JSON_BYTES)
+                // the subsystem reads these itself, so that they also work with the configuration of an earlier release
+                .filter(setting -> setting != Setting.APPLICATION_MAX_JSON_BYTES && setting != Setting.DATA_SOURCE_ALIASES)
                 .forEach(setting -> assertTrue(Pattern.compile(expression(setting)).matcher(server).find(),
                         () -> "the server's configuration lacks " + expression(setting)));
     }

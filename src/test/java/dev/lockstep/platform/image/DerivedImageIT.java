@@ -2,11 +2,14 @@ package dev.lockstep.platform.image;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.host.WebApplications;
 import dev.lockstep.jms.ArchiveMessaging;
+import dev.lockstep.jms.ManyBeans;
 import dev.lockstep.observe.SpanSink;
 import dev.lockstep.run.LocalPostgres;
 import dev.lockstep.testing.Folders;
@@ -166,6 +169,40 @@ class DerivedImageIT {
             await().until(() -> http.get("/mailbox/read").text().contains("text"));
             stop();
         }
+    }
+
+    @Test
+    void runsManyBeansOnTheirOwnNameOfTheDataSource() throws Exception {
+        WebApplications.write(ManyBeans.archive("java:jboss/datasources/ShopDS"), DEPLOYMENTS);
+        settings.put("LOCKSTEP_DATA_SOURCE_ALIASES", "\"java:/OrdersDS, java:jboss/datasources/ShopDS\"");
+        TestDatabase database = TestDatabase.create("derived_image");
+        start(database);
+        awaitBoot();
+        assertEquals(200, http.get("/crowd/held").status());
+        awaitHealthy();
+
+        try (Management server = Management.of(managementPort)) {
+            new ManyBeans(http, http, database).assertTakeTurns(server, ManyBeans.FULL_POOL);
+            assertFalse(Files.readString(log).matches("(?s).*(uses the data source|cannot start).*"));
+
+            String refusal = assertThrows(AssertionError.class, () -> server.deploy(page("own").setWebXML(new StringAsset("""
+                <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0"><data-source>
+                  <name>java:/OrdersDS</name><class-name>org.postgresql.ds.PGSimpleDataSource</class-name>
+                </data-source></web-app>""")))).getMessage();
+            assertTrue(refusal.contains("own.war defines java:/OrdersDS, which is in LOCKSTEP_DATA_SOURCE_ALIASES"), refusal);
+        }
+    }
+
+    @Test
+    void doesNotStartWithAnAliasThatIsTakenOrNoName() throws Exception {
+        settings.put("LOCKSTEP_DATA_SOURCE_ALIASES", "java:/JmsXA,java:/OrdersDS,Orders DS,java:/jms/lockstep");
+        Process launcher = start(TestDatabase.create("derived_image"));
+        await().until(() -> !launcher.isAlive() || Files.exists(DEPLOYMENTS.resolve("lockstep.war.deployed")));
+
+        List<String> output = Files.readAllLines(log);
+        assertLinesMatch(List.of("\\[ERROR] Lockstep does not start: LOCKSTEP_DATA_SOURCE_ALIASES .*java:/JmsXA is bound already"
+            + ".*Orders DS is not .*java:/jms/lockstep is bound already.*"), output.subList(output.size() - 1, output.size()));
+        assertEquals(1, launcher.waitFor());
     }
 
     private static LocalPostgres latePostgres() {
