@@ -8,10 +8,12 @@
     <module name="java.management"/>
     <module name="java.naming"/>
     <module name="java.xml"/>
+    <module name="io.smallrye.jandex"/>
     <module name="jakarta.jms.api"/>
     <module name="org.jboss.as.controller"/>
     <module name="org.jboss.as.controller-client"/>
     <module name="org.jboss.as.ee"/>
+    <module name="org.jboss.as.ejb3"/>
     <module name="org.jboss.as.naming"/>
     <module name="org.jboss.as.server"/>
     <module name="org.jboss.dmr"/>

@@ -16,6 +16,7 @@ import dev.lockstep.host.Visitor;
 import dev.lockstep.host.WebApplications;
 import dev.lockstep.jms.ArchiveMessaging;
 import dev.lockstep.jms.ManyBeans;
+import dev.lockstep.jms.StockHabits;
 import dev.lockstep.platform.health.StopNotice;
 import dev.lockstep.testing.Distribution;
 import dev.lockstep.testing.Folders;
@@ -120,6 +121,8 @@ class DistributionIT {
                 () -> comparison.assertLimitsJson(10 << 20));
             ArchiveMessaging messaging = new ArchiveMessaging(http, management);
             assertAll(messaging::assertRunsBeans, messaging::assertABeanWaitsForItsQueue, messaging::assertLeavesAnOwnClientAlone,
+                () -> new StockHabits(http, management)
+                    .assertAccepted(() -> assertDoesNotThrow(() -> assertOpensTheDocumentedPorts(launcher))),
                 () -> assertRunsManyBeans(management),
                 () -> messaging.assertLikeABroker(embeddedDatabase()), messaging::assertOnlyItsUsersDependOnIt);
         }

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.lockstep.install.Application.Content;
 import dev.lockstep.install.Application.Definition;
 import dev.lockstep.jms.team.TeamBean;
+import dev.lockstep.jms.wildfly.DefinitionOptions;
 import jakarta.annotation.Resource;
 import jakarta.jms.JMSConnectionFactoryDefinition;
 import jakarta.jms.JMSException;
@@ -76,6 +77,15 @@ class ContentReaderTest {
         assertFalse(content.readsRedelivered());
         assertEquals(Set.of("java:/jdbc/team"), content.dataSources());
         assertEquals(Set.of("java:/jdbc/team", "java:/jms/queue/orders"), content.names());
+    }
+
+    @Test
+    void tellsTheConnectorInsideTheServerFromOthers() throws IOException {
+        String factory = "<jms-connection-factory><property><name>connectors</name><value>%s</value></property></jms-connection-factory>";
+        add("WEB-INF/web.xml", "<web-app>" + factory.formatted("in-vm") + factory.formatted("far") + "</web-app>");
+
+        assertEquals(List.of(Set.of(), Set.of("connectors")),
+            read(Map.of()).definitions().stream().map(one -> DefinitionOptions.unsupported(one.options(), true)).toList());
     }
 
     @Test

@@ -33,6 +33,8 @@ import org.jboss.as.server.deployment.Phase;
 import org.jboss.dmr.ModelNode;
 import org.jboss.dmr.ModelType;
 import org.jboss.dmr.ValueExpression;
+import org.jboss.msc.service.ServiceBuilder;
+import org.jboss.msc.service.ServiceName;
 import org.jspecify.annotations.NullMarked;
 
 /** The subsystem {@code lockstep-host}, which has a part in each deployment. */
@@ -115,6 +117,15 @@ public class HostExtension implements Extension {
         return AliasNames.of(names, all);
     }
 
+    /** WildFly starts no bean with a remote interface without this service, although calls inside the server do not use it. */
+    private static void allowRemoteInterfaces(OperationContext context) {
+        if (!configuration(context, "ejb3").hasDefined("service", "remote")) {
+            ServiceBuilder<?> builder = context.getCapabilityServiceTarget().addService();
+            builder.provides(ServiceName.parse("org.wildfly.ejb.remote"));
+            builder.install();
+        }
+    }
+
     private static final class Addition extends AbstractBoottimeAddStepHandler {
         @Override
         protected void performBoottime(OperationContext context, ModelNode operation, ModelNode model) throws OperationFailedException {
@@ -131,6 +142,9 @@ public class HostExtension implements Extension {
             DecodingHosts hosts = DecodingHosts.install(context.getCapabilityServiceTarget());
             DataSourceAliases aliases = new DataSourceAliases(aliasNames(context, subsystems));
             aliases.bind(context.getCapabilityServiceTarget());
+            if (dedicated) {
+                allowRemoteInterfaces(context);
+            }
             context.addStep(new AbstractDeploymentChainStep() {
                 @Override
                 protected void execute(DeploymentProcessorTarget target) {

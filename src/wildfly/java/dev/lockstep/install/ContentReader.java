@@ -2,6 +2,7 @@ package dev.lockstep.install;
 
 import dev.lockstep.install.Application.Content;
 import dev.lockstep.install.Application.Definition;
+import dev.lockstep.jms.wildfly.DefinitionOptions;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -167,7 +168,7 @@ final class ContentReader {
         Set<String> options = new TreeSet<>();
         AnnotationValue properties = annotation.value("properties");
         for (String property : properties == null ? new String[0] : properties.asStringArray()) {
-            options.add(property.replaceFirst("=.*", "").strip());
+            options.add(DefinitionOptions.of(property.replaceFirst("=.*", ""), property.replaceFirst("[^=]*=?", "")));
         }
         define(new Definition(text(annotation, "name"), isFactory, text(annotation, "resourceAdapter"), options),
             text(annotation, "password"));
@@ -228,7 +229,7 @@ final class ContentReader {
     private void definition(Element element) {
         Set<String> options = new TreeSet<>();
         children(element).stream().filter(child -> child.getLocalName().equals("property"))
-            .forEach(property -> options.add(text(property, "name")));
+            .forEach(property -> options.add(DefinitionOptions.of(text(property, "name"), text(property, "value"))));
         define(new Definition(text(element, "name"), element.getLocalName().endsWith("factory"), text(element, "resource-adapter"),
             options), text(element, "password"));
     }

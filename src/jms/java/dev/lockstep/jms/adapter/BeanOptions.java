@@ -226,7 +226,10 @@ public class BeanOptions implements ActivationSpec {
             return Destinations.of(found);
         }
         if (lookup != null || looksUp && (given.contains("/") || given.startsWith("java:"))) {
-            throw new InvalidDestinationException("no destination has the JNDI name " + given);
+            throw new InvalidDestinationException("no destination has the JNDI name " + given + ". To define it, add"
+                + " @JMSDestinationDefinition(name = \"%s\", interfaceName = \"jakarta.jms.%s\", destinationName = \"%s\") to the bean"
+                    .formatted(given.replaceFirst("^(?!java:)/?", "java:/"), Objects.requireNonNullElse(type, "Queue"),
+                        given.replaceFirst(".*[/:]", "")));
         }
         return "Topic".equals(type) ? Destinations.topic(given) : Destinations.queue(given);
     }

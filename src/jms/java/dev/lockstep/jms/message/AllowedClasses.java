@@ -25,6 +25,8 @@ public final class AllowedClasses {
         .map(name -> Destinations.class.getPackageName() + "." + name).collect(Collectors.joining(";"));
     /** A hash table may be longer than its serialized form. */
     private static final int ELEMENTS_PER_BYTE = 16;
+    /** The {@code jdk.serialFilter} of WildFly's start script. Nobody has chosen it for messages, and it rejects ordinary bodies. */
+    private static final String DEFAULT_OF_WILDFLY = "maxbytes=10485760;maxdepth=128;maxarray=100000;maxrefs=300000";
 
     private final ObjectInputFilter filter;
 
@@ -38,23 +40,34 @@ public final class AllowedClasses {
     Serializable read(byte[] bytes, boolean isOwn) throws JMSException {
         List<String> refused = new ArrayList<>();
         try (ObjectInputStream in = new ApplicationStream(bytes)) {
-            ObjectInputFilter all = ObjectInputFilter.merge(filter, in.getObjectInputFilter());
+            ObjectInputFilter ofJvm = in.getObjectInputFilter();
+            boolean heedsJvm = ofJvm != null && !ofJvm.toString().equals(DEFAULT_OF_WILDFLY);
             if (!isOwn) {
                 in.setObjectInputFilter(part -> {
-                    if (part.arrayLength() <= (long) ELEMENTS_PER_BYTE * bytes.length
-                            && all.checkInput(part) != ObjectInputFilter.Status.REJECTED) {
+                    if (part.arrayLength() > (long) ELEMENTS_PER_BYTE * bytes.length || rejects(filter, part)) {
+                        refused.add(nameOf(part) + " is not among the allowedClasses of an ObjectMessage, or is too deep or too long."
+                            + " In the archive and the image, LOCKSTEP_JMS_ALLOWED_CLASSES names them");
+                    } else if (heedsJvm && rejects(ofJvm, part)) {
+                        refused.add(nameOf(part) + " in an ObjectMessage is rejected by the JVM's filter, which jdk.serialFilter sets");
+                    } else {
                         return ObjectInputFilter.Status.ALLOWED;
                     }
-                    refused.add(part.serialClass() == null ? "an object" : part.serialClass().getTypeName());
                     return ObjectInputFilter.Status.REJECTED;
                 });
             }
             return (Serializable) in.readObject();
         } catch (IOException | ClassNotFoundException e) {
-            throw Failures.because(new MessageFormatException(refused.isEmpty() ? "the ObjectMessage cannot be read: " + e : refused.get(0)
-                + " is not among the allowedClasses of an ObjectMessage, or is too deep or too long. In the archive and the image,"
-                + " LOCKSTEP_JMS_ALLOWED_CLASSES names them"), e);
+            throw Failures.because(
+                new MessageFormatException(refused.isEmpty() ? "the ObjectMessage cannot be read: " + e : refused.get(0)), e);
         }
+    }
+
+    private static boolean rejects(ObjectInputFilter filter, ObjectInputFilter.FilterInfo part) {
+        return filter.checkInput(part) == ObjectInputFilter.Status.REJECTED;
+    }
+
+    private static String nameOf(ObjectInputFilter.FilterInfo part) {
+        return part.serialClass() == null ? "an object" : part.serialClass().getTypeName();
     }
 
     private static final class ApplicationStream extends ObjectInputStream {

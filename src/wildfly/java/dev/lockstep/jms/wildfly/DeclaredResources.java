@@ -15,6 +15,7 @@ import org.jboss.as.server.deployment.DeploymentPhaseContext;
 import org.jboss.as.server.deployment.DeploymentUnit;
 import org.jboss.as.server.deployment.DeploymentUnitProcessor;
 import org.jboss.dmr.ModelNode;
+import org.jboss.msc.service.ServiceRegistry;
 import org.jspecify.annotations.NullMarked;
 
 /** Binds the destinations and factories that a deployment declares to Lockstep's, if they name its adapter or if that is the default. */
@@ -27,13 +28,13 @@ final class DeclaredResources implements DeploymentUnitProcessor {
         if (module == null) {
             return;
         }
-        boolean isDefault = AdapterSource.FACTORY.equals(module.getDefaultResourceJndiNames().getJmsConnectionFactory());
+        boolean isDefault = isLockstepTheDefault(module);
         if (Set.of("lockstep.war", "lockstep-jms.rar").contains(unit.getName())) {
             // each deployment waits for the default connection factory, which waits for these two
             module.getDefaultResourceJndiNames().setJmsConnectionFactory(null);
             return;
         }
-        UnaryOperator<BindingConfiguration> ours = binding -> replaced(binding, module, isDefault);
+        UnaryOperator<BindingConfiguration> ours = binding -> replaced(binding, module, phase.getServiceRegistry());
         module.getBindingConfigurations().replaceAll(ours);
         module.getClassDescriptions().forEach(type -> type.getBindingConfigurations().replaceAll(ours));
         module.getComponentDescriptions().forEach(component -> component.getBindingConfigurations().replaceAll(ours));
@@ -45,14 +46,19 @@ final class DeclaredResources implements DeploymentUnitProcessor {
         }
     }
 
-    private static BindingConfiguration replaced(BindingConfiguration binding, EEModuleDescription module, boolean isDefault) {
+    static boolean isLockstepTheDefault(EEModuleDescription module) {
+        return AdapterSource.FACTORY.equals(module.getDefaultResourceJndiNames().getJmsConnectionFactory());
+    }
+
+    private static BindingConfiguration replaced(BindingConfiguration binding, EEModuleDescription module, ServiceRegistry server) {
         Object definition = binding.getSource();
         boolean isFactory = MessagingInternals.definesFactory(definition);
         if (!isFactory && !MessagingInternals.definesDestination(definition)) {
             return binding;
         }
         String adapter = (String) field(definition, "resourceAdapter");
-        if (adapter.isEmpty() ? !isDefault : !adapter.matches("lockstep-jms(\\.rar)?")) {
+        boolean meansDefault = adapter.isEmpty() || StockAdapter.isNamedButMissing(adapter, server);
+        if (meansDefault ? !isLockstepTheDefault(module) : !adapter.matches("lockstep-jms(\\.rar)?")) {
             return binding;
         }
         String jndiName = binding.getName();
@@ -61,7 +67,8 @@ final class DeclaredResources implements DeploymentUnitProcessor {
 
     /** The sizes of its pool do not matter, because a connection holds nothing. */
     private static InjectionSource factory(String jndiName, Object definition) {
-        Set<String> options = DefinitionOptions.unsupported(((Map<?, ?>) field(definition, "properties")).keySet(), true);
+        Set<String> options = DefinitionOptions.unsupported(((Map<?, ?>) field(definition, "properties")).entrySet().stream()
+            .map(one -> DefinitionOptions.of(String.valueOf(one.getKey()), String.valueOf(one.getValue()))).toList(), true);
         if (!field(definition, "password").equals("")) {
             options.add("password");
         }

@@ -56,11 +56,16 @@ public class LockstepExtension implements Extension {
     private static final class Addition extends AbstractBoottimeAddStepHandler {
         @Override
         protected void performBoottime(OperationContext context, ModelNode operation, ModelNode model) {
+            boolean hasSingletons = context.readResourceFromRoot(PathAddress.EMPTY_ADDRESS, false)
+                .hasChild(PathElement.pathElement("subsystem", "singleton"));
             context.addStep(new AbstractDeploymentChainStep() {
                 @Override
                 protected void execute(DeploymentProcessorTarget target) {
                     // when all definitions are read, and none is bound yet
                     target.addDeploymentProcessor(NAME, Phase.POST_MODULE, Integer.MAX_VALUE, new DeclaredResources());
+                    target.addDeploymentProcessor(NAME, Phase.POST_MODULE, Integer.MAX_VALUE - 1, new DeclaredBeans(hasSingletons));
+                    // when the deployment has bound its own names, and still has its annotations
+                    target.addDeploymentProcessor(NAME, Phase.CLEANUP, 0, new UndefinedDestinations());
                 }
             }, OperationContext.Stage.RUNTIME);
         }
