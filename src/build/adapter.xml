@@ -14,7 +14,7 @@
     <dependencySet>
       <scope>provided</scope>
       <useProjectArtifact>false</useProjectArtifact>
-      <includes><include>org.apache.activemq:*</include><include>org.apache.artemis:*</include></includes>
+      <includes><include>org.apache.artemis:*</include></includes>
       <outputFileNameMapping>${artifact.artifactId}.jar</outputFileNameMapping>
     </dependencySet>
   </dependencySets>

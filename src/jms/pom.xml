@@ -10,14 +10,19 @@
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-client</artifactId></dependency>
     <dependency><groupId>jakarta.jms</groupId><artifactId>jakarta.jms-api</artifactId></dependency>
     <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId><scope>provided</scope></dependency>
-    <!-- The parser of selectors, and its class of strings. Spring Boot 4.1 raises the parser to a version that only its new group has.
-         The strings stay in the old group, so that an application's own Artemis does not get them twice. -->
+    <!-- Maven relocates this to the last dependency. But under Spring Boot 3.5 and 4.0 it is the older jar that an application's own
+         Artemis needs, and it must come first on the class path. The parser then finds the one class that it lacks in the newer jar. -->
     <dependency>
-      <groupId>org.apache.artemis</groupId><artifactId>artemis-selector</artifactId><version>2.50.0</version>
+      <groupId>org.apache.activemq</groupId><artifactId>artemis-commons</artifactId><version>${version.selector}</version>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <!-- the parser of selectors, and its utilities -->
+    <dependency>
+      <groupId>org.apache.artemis</groupId><artifactId>artemis-selector</artifactId><version>${version.selector}</version>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>
-      <groupId>org.apache.activemq</groupId><artifactId>artemis-commons</artifactId><version>${version.artemis}</version>
+      <groupId>org.apache.artemis</groupId><artifactId>artemis-commons</artifactId><version>${version.selector}</version>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
   </dependencies>

@@ -40,6 +40,10 @@
       <groupId>org.apache.artemis</groupId><artifactId>artemis-selector</artifactId><version>${version.selector}</version>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency>
+      <groupId>org.apache.artemis</groupId><artifactId>artemis-commons</artifactId><version>${version.selector}</version>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId></dependency>
     <dependency><groupId>org.eclipse</groupId><artifactId>yasson</artifactId></dependency>
   </dependencies>
@@ -47,7 +51,7 @@
   <profiles>
     <profile>
       <id>THREE</id>
-      <properties><version.spring-boot>3.5.16</version.spring-boot><version.selector>2.50.0</version.selector></properties>
+      <properties><version.spring-boot>3.5.16</version.spring-boot><version.selector>2.57.0</version.selector></properties>
       <dependencies>
         <dependency><groupId>org.springframework.retry</groupId><artifactId>spring-retry</artifactId></dependency>
         <dependency><groupId>org.liquibase</groupId><artifactId>liquibase-core</artifactId></dependency>

@@ -218,6 +218,17 @@ class MessageRulesTest {
         assertEquals(isSelected, MessageSelector.of(selector).test(head(push(message))));
     }
 
+    /** Each further wildcard multiplies the time that a match can take. */
+    @Test
+    void refusesAPatternWithMoreThanFiveWildcards() throws Exception {
+        Message message = new JmsTextMessage("a");
+        message.setStringProperty("name", "a-b-c-d-e-f-123456");
+        assertTrue(MessageSelector.of("name like 'a%b%c%d%e%f-______'").test(head(push(message))));
+
+        String refusal = assertThrows(InvalidSelectorException.class, () -> MessageSelector.of("name like 'a%b%c%d%e%f%'")).getMessage();
+        assertTrue(refusal.contains("too many '%' wildcards"), refusal);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"color =", "color == 'red'", "color = 'red", "(size = 1", "size between 1", "color in ()",
         "color like 7", "and = 1"})
