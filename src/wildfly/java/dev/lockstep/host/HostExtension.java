@@ -33,6 +33,8 @@ import org.jboss.as.server.deployment.Phase;
 import org.jboss.dmr.ModelNode;
 import org.jboss.dmr.ModelType;
 import org.jboss.dmr.ValueExpression;
+import org.jboss.msc.service.ServiceBuilder;
+import org.jboss.msc.service.ServiceName;
 import org.jspecify.annotations.NullMarked;
 
 /** The subsystem {@code lockstep-host}, which has a part in each deployment. */
@@ -106,6 +108,24 @@ public class HostExtension implements Extension {
         return context.resolveExpressions(new ModelNode(new ValueExpression("${" + name + ":}"))).asString();
     }
 
+    private static AliasNames aliasNames(OperationContext context, Set<String> subsystems) throws OperationFailedException {
+        String names = setting(context, DataSourceAliases.SETTING);
+        ModelNode all = new ModelNode();
+        if (!names.isBlank()) {
+            subsystems.forEach(name -> all.get(name).set(configuration(context, name)));
+        }
+        return AliasNames.of(names, all);
+    }
+
+    /** WildFly starts no bean with a remote interface without this service, although calls inside the server do not use it. */
+    private static void allowRemoteInterfaces(OperationContext context) {
+        if (!configuration(context, "ejb3").hasDefined("service", "remote")) {
+            ServiceBuilder<?> builder = context.getCapabilityServiceTarget().addService();
+            builder.provides(ServiceName.parse("org.wildfly.ejb.remote"));
+            builder.install();
+        }
+    }
+
     private static final class Addition extends AbstractBoottimeAddStepHandler {
         @Override
         protected void performBoottime(OperationContext context, ModelNode operation, ModelNode model) throws OperationFailedException {
@@ -120,6 +140,11 @@ public class HostExtension implements Extension {
             boolean isArchive = ArchiveRealm.isArchive(configuration(context, "undertow"));
             IgnoredSecurity security = new IgnoredSecurity(isArchive);
             DecodingHosts hosts = DecodingHosts.install(context.getCapabilityServiceTarget());
+            DataSourceAliases aliases = new DataSourceAliases(aliasNames(context, subsystems));
+            aliases.bind(context.getCapabilityServiceTarget());
+            if (dedicated) {
+                allowRemoteInterfaces(context);
+            }
             context.addStep(new AbstractDeploymentChainStep() {
                 @Override
                 protected void execute(DeploymentProcessorTarget target) {
@@ -135,6 +160,7 @@ public class HostExtension implements Extension {
                     }
                     target.addDeploymentProcessor(NAME, Phase.POST_MODULE, Integer.MAX_VALUE - 1, new SharedListener(root, limits, hosts));
                     target.addDeploymentProcessor(NAME, Phase.POST_MODULE, Integer.MAX_VALUE - 3, security);
+                    target.addDeploymentProcessor(NAME, Phase.POST_MODULE, Integer.MAX_VALUE - 4, aliases);
                     // No priority is free between the choice of a domain and its use. Of two equal ones, WildFly runs ours first, by name
                     realm.map(ApplicationLogins::new)
                         .ifPresent(logins -> target.addDeploymentProcessor(NAME, Phase.INSTALL, Phase.INSTALL_WAR_DEPLOYMENT, logins));

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 /** The activation properties of a message-driven bean: the standard ones, and those of Artemis that have a meaning here. */
 @NullMarked
 public class BeanOptions implements ActivationSpec {
+    static final int DEFAULT_SESSIONS = 4;
+
     /** How the first activation ended. The server brings these options again for each later one. */
     volatile boolean deployed;
     volatile boolean refused;
@@ -175,6 +177,10 @@ public class BeanOptions implements ActivationSpec {
         }
     }
 
+    boolean hasMaxSession() {
+        return handler.containsKey("concurrency");
+    }
+
     /** By their names in {@code QueueHandler} and {@code Retry}. A message that finds no bean in the pool would lose its place. */
     Map<String, Object> ofHandler(int usualConcurrency) {
         Map<String, Object> all = new HashMap<>(handler);
@@ -220,7 +226,10 @@ public class BeanOptions implements ActivationSpec {
             return Destinations.of(found);
         }
         if (lookup != null || looksUp && (given.contains("/") || given.startsWith("java:"))) {
-            throw new InvalidDestinationException("no destination has the JNDI name " + given);
+            throw new InvalidDestinationException("no destination has the JNDI name " + given + ". To define it, add"
+                + " @JMSDestinationDefinition(name = \"%s\", interfaceName = \"jakarta.jms.%s\", destinationName = \"%s\") to the bean"
+                    .formatted(given.replaceFirst("^(?!java:)/?", "java:/"), Objects.requireNonNullElse(type, "Queue"),
+                        given.replaceFirst(".*[/:]", "")));
         }
         return "Topic".equals(type) ? Destinations.topic(given) : Destinations.queue(given);
     }
