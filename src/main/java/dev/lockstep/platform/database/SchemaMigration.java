@@ -13,6 +13,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.CoreErrorCode;
+import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.MigrationInfoService;
 import org.flywaydb.core.api.exception.FlywayValidateException;
 
@@ -108,6 +110,12 @@ final class SchemaMigration {
     private RuntimeException explained(RuntimeException failure) {
         if (failure.getCause() instanceof TableLocks.TableInUse inUse) {
             return inUse;
+        }
+        if (failure instanceof FlywayException refusal
+                && refusal.getErrorCode() == CoreErrorCode.NON_EMPTY_SCHEMA_WITHOUT_SCHEMA_HISTORY_TABLE) {
+            return new IllegalStateException("The schema " + schema.name() + " is not empty, but lacks Lockstep's table"
+                + " flyway_schema_history. If you have moved that table, move it back. Otherwise restore it, or name an empty schema in"
+                + " LOCKSTEP_SCHEMA");
         }
         boolean lacksRight = Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
             .anyMatch(cause -> cause instanceof SQLException e && "42501".equals(e.getSQLState()));

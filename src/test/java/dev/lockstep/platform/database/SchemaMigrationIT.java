@@ -93,6 +93,19 @@ class SchemaMigrationIT {
     }
 
     @Test
+    void namesTheRemedyForAHistoryThatWasMovedAway() throws SQLException {
+        SchemaMigration migration = new SchemaMigration(database, new Schema("lockstep"), "a test's database");
+        String version = migration.run(LIMIT);
+        execute("alter table lockstep.flyway_schema_history set schema public");
+
+        String refusal = assertThrows(IllegalStateException.class, () -> migration.run(LIMIT)).getMessage();
+
+        assertTrue(refusal.contains("move it back"), refusal);
+        execute("alter table public.flyway_schema_history set schema lockstep");
+        assertEquals(version, migration.run(LIMIT));
+    }
+
+    @Test
     void allowsAScriptToRunLongerThanACall() throws SQLException {
         execute("""
                 create schema delays;
