@@ -128,7 +128,10 @@ public final class WhereParser {
     }
 
     private static String adviceOnProperty(String field, Purpose purpose) {
-        return purpose == Purpose.CANCELLATION && field.startsWith(FieldCondition.HEADERS)
+        if (purpose == Purpose.GROUP) {
+            return field.startsWith(FieldCondition.PROPERTIES) ? ". Only cancelling reads JMS properties; a consumer needs a selector" : "";
+        }
+        return field.startsWith(FieldCondition.HEADERS)
             ? ". For a JMS property, use " + FieldCondition.PROPERTIES + Warnings.shown(field.substring(FieldCondition.HEADERS.length()))
             : "";
     }

@@ -70,6 +70,7 @@ class JmsPropertiesTest {
         String refusal = assertThrows(Refusal.class, () -> WhereParser.ofCancellation("headers." + condition)).getMessage();
 
         assertTrue(refusal.endsWith("use properties." + condition.split(" ")[0]), refusal);
-        assertThrows(Refusal.class, () -> WhereParser.parse("properties." + condition));
+        String ofGroup = assertThrows(Refusal.class, () -> WhereParser.parse("properties." + condition)).getMessage();
+        assertTrue(ofGroup.endsWith("needs a selector"), ofGroup);
     }
 }
