@@ -12,6 +12,7 @@ import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.deployment.ApplicationStart;
+import dev.lockstep.platform.deployment.StartPhase;
 import dev.lockstep.platform.deployment.PayaraSessionRepository;
 import dev.lockstep.platform.metrics.ConnectionPool;
 import dev.lockstep.pop.ReleaseRetries;
@@ -172,8 +173,9 @@ public class WorkerRuntime extends HandlerHost {
 
     /** Asks the server, because no event follows a whole application's start, and the beans of a failed one may never be told to end. */
     private void checkStarts() {
+        Function<ApplicationStart, StartPhase> phases = ApplicationStart.phases();
         waiting.forEach((deployment, one) -> {
-            switch (one.start().phase()) {
+            switch (phases.apply(one.start())) {
                 case STARTED -> admit(deployment, one);
                 case FAILED -> discardFailed(deployment);
                 case STARTING -> { }

@@ -1,6 +1,9 @@
 package dev.lockstep.platform.deployment;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /** Follows one start of an application. If the server does not report it, the application counts as started. */
@@ -13,9 +16,15 @@ public final class ApplicationStart {
     }
 
     private final Question question;
+    private final Object identity;
+
+    private ApplicationStart(Question question, Object identity) {
+        this.question = question;
+        this.identity = identity;
+    }
 
     private ApplicationStart(Question question) {
-        this.question = question;
+        this(question, question);
     }
 
     /** Follows the application that this class loader belongs to. */
@@ -23,7 +32,7 @@ public final class ApplicationStart {
         try {
             Optional<WildFlyApplication> onWildFly = WildFlyApplication.of(loader);
             if (onWildFly.isPresent()) {
-                return new ApplicationStart(onWildFly.get()::phase);
+                return new ApplicationStart(onWildFly.get()::phase, onWildFly.get().identity());
             }
             Optional<PayaraApplication> onPayara = PayaraApplication.using(loader).stream().findFirst();
             if (onPayara.isPresent()) {
@@ -37,7 +46,13 @@ public final class ApplicationStart {
         return new ApplicationStart(() -> PayaraApplication.isModuleLoader(loader) ? StartPhase.FAILED : StartPhase.STARTED);
     }
 
-    public StartPhase phase() {
+    /** For one round of questions. Asks once for each application, because WildFly's answer reads all its services. */
+    public static Function<ApplicationStart, StartPhase> phases() {
+        Map<Object, StartPhase> known = new HashMap<>();
+        return start -> known.computeIfAbsent(start.identity, any -> start.phase());
+    }
+
+    private StartPhase phase() {
         try {
             return question.ask();
         } catch (ReflectiveOperationException | RuntimeException e) {

@@ -47,6 +47,11 @@ public final class WildFlyApplication {
         }
     }
 
+    /** The same for all handlers of this deployment, and another for the next deployment. */
+    Object identity() {
+        return installation == null ? this : installation;
+    }
+
     StartPhase phase() throws ReflectiveOperationException {
         if (hasState(installation, "REMOVED")) {
             return StartPhase.FAILED;
