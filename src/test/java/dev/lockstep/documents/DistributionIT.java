@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -94,7 +95,9 @@ class DistributionIT {
             "LOCKSTEP_JMS_ALLOWED_CLASSES", ArchiveMessaging.ALLOWED_CLASSES));
         assertStartsTheDatabaseFirst(launcher);
         await().failFast(() -> !launcher.isAlive()).until(() -> Files.exists(home.resolve("standalone/deployments/lockstep.war.deployed")));
-        await().until(() -> http.get("/health").status() == 200);
+        Http.Response first = await().until(() -> http.get("/health"), response -> response.text().contains("\"engine\""));
+        assertEquals("close", first.header("Connection"), "this connection is older than the gate that answers during a stop");
+        assertNotEquals("close", await().until(() -> http.get("/health"), response -> response.status() == 200).header("Connection"));
         assertEquals(List.of(), Files.readAllLines(home.resolve("served.log")).stream().filter(line -> line.contains("Failed to start"))
             .toList());
         Visitor visitor = Visitor.of(port);

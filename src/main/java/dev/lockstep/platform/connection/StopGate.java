@@ -4,6 +4,7 @@ import dev.lockstep.platform.health.StopNotice;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.server.OpenListener;
+import io.undertow.util.AttachmentKey;
 import io.undertow.util.Headers;
 import io.undertow.util.StatusCodes;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -17,9 +18,11 @@ import org.jspecify.annotations.NullMarked;
 final class StopGate {
     private static final System.Logger LOG = System.getLogger(StopGate.class.getName());
     private static final String REFUSAL = "{\"error\":\"the server is stopping\",\"code\":\"retry\"}";
+    private static final AttachmentKey<Boolean> HAS_PASSED = AttachmentKey.create(Boolean.class);
 
     private final AtomicBoolean begun = new AtomicBoolean(System.getProperty(StopNotice.FOLDER) == null);
     private volatile Runnable leaveListener = () -> { };
+    private volatile boolean isInListener;
 
     static HttpHandler before(HttpHandler next) {
         return exchange -> {
@@ -43,8 +46,16 @@ final class StopGate {
         }
     }
 
+    /** A connection keeps the handlers that the listener had when it was opened. So one that is older than the gate ends with this call. */
+    void guard(HttpServerExchange exchange) {
+        begin();
+        if (isInListener && exchange.getAttachment(HAS_PASSED) == null) {
+            exchange.setPersistent(false);
+        }
+    }
+
     /** Enters the listener, if the launcher runs this server. To be called when a request is there: then the listener is, too. */
-    void begin() {
+    private void begin() {
         if (begun.get() || !begun.compareAndSet(false, true)) {
             return;
         }
@@ -52,7 +63,12 @@ final class StopGate {
             Object service = ParseErrorBodies.listenerService();
             OpenListener listener = (OpenListener) service.getClass().getMethod("getOpenListener").invoke(service);
             HttpHandler usual = listener.getRootHandler();
-            listener.setRootHandler(before(usual));
+            HttpHandler gate = before(usual);
+            listener.setRootHandler(exchange -> {
+                exchange.putAttachment(HAS_PASSED, true);
+                gate.handleRequest(exchange);
+            });
+            isInListener = true;
             leaveListener = () -> listener.setRootHandler(usual);
         } catch (ReflectiveOperationException | RuntimeException e) {
             LOG.log(System.Logger.Level.WARNING, "Calls in the last moment of this server will get an error page", e);

@@ -36,7 +36,7 @@ public class UndertowExtension implements ServletExtension {
                 () -> (BodyRules) context.getAttribute(BodyRules.ATTRIBUTE)));
             return exchange -> {
                 parseErrors.begin();
-                stopGate.begin();
+                stopGate.guard(exchange);
                 exchange.addExchangeCompleteListener(UndertowExtension::completeOnIoThread);
                 MinimumReadRate.require(exchange);
                 WriteTimeout.confine(exchange);
