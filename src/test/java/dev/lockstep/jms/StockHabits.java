@@ -67,6 +67,7 @@ public record StockHabits(Http http, Management server) {
     }
 
     private void assertShowsDefinitions() {
+        assertRefused(war().addClass(LostBean.class), "For a topic, write jakarta.jms.Topic");
         assertAll(() -> assertRefused(war().addClass(LostBean.class), "@JMSDestinationDefinition(name = \\\"java:/nowhere\\\""), () -> {
             assertRefused(war().addClass(LostSender.class), "jms.topic.prices");
             assertLogged(" injects ", ".*stock.war injects .*@JMSDestinationDefinition\\(name = \"java:/jms/topic/prices\","

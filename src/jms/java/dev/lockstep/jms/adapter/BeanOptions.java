@@ -228,8 +228,9 @@ public class BeanOptions implements ActivationSpec {
         if (lookup != null || looksUp && (given.contains("/") || given.startsWith("java:"))) {
             throw new InvalidDestinationException("no destination has the JNDI name " + given + ". To define it, add"
                 + " @JMSDestinationDefinition(name = \"%s\", interfaceName = \"jakarta.jms.%s\", destinationName = \"%s\") to the bean"
-                    .formatted(given.replaceFirst("^(?!java:)/?", "java:/"), Objects.requireNonNullElse(type, "Queue"),
-                        given.replaceFirst(".*[/:]", "")));
+                    .formatted(given.replaceFirst("^(?!java:)/?", "java:/"), Objects.requireNonNullElse(type, durable ? "Topic" : "Queue"),
+                        given.replaceFirst(".*[/:]", ""))
+                + (type == null && !durable ? ". For a topic, write jakarta.jms.Topic instead" : ""));
         }
         return "Topic".equals(type) ? Destinations.topic(given) : Destinations.queue(given);
     }

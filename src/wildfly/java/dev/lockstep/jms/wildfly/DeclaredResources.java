@@ -77,7 +77,7 @@ final class DeclaredResources implements DeploymentUnitProcessor {
         }
         if (!options.isEmpty()) {
             throw new IllegalArgumentException("the connection factory " + jndiName + " has " + options
-                + ", which Lockstep does not support in a definition");
+                + ", which Lockstep does not support in a definition. Remove that, or name the resource adapter of another broker");
         }
         String factory = AdapterSource.FACTORY + ((Boolean) field(definition, "transactional") ? "" : "-local");
         String clientId = (String) field(definition, "clientId");
