@@ -2,6 +2,7 @@ package dev.lockstep.jms;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.messaginghub.pooled.jms.JmsPoolConnectionFactory;
+import org.messaginghub.pooled.jms.JmsPoolSession;
 import org.springframework.jms.connection.CachingConnectionFactory;
 import org.springframework.jms.core.JmsTemplate;
 import org.springframework.jms.listener.DefaultMessageListenerContainer;
@@ -233,6 +235,16 @@ class FrameworksIT extends MessagingCase {
         template.setReceiveTimeout(PATIENCE);
         Stream.of("b", "c").forEach(text -> template.convertAndSend(name, text));
         assertEquals(List.of("b", "c"), List.of(template.receiveAndConvert(name), template.receiveAndConvert(name)));
+    }
+
+    @Test
+    void aPoolKeepsASessionThatComesBack() throws JMSException {
+        Connection connection = started(pool(factory));
+        JmsPoolSession first = (JmsPoolSession) connection.createSession();
+        Session kept = first.getInternalSession();
+        first.close();
+
+        assertSame(kept, ((JmsPoolSession) connection.createSession()).getInternalSession());
     }
 
     @Test

@@ -137,8 +137,11 @@ public final class JmsSession extends SessionMessages implements QueueSession, T
     }
 
     @Override
-    public void setMessageListener(MessageListener listener) throws JMSException {
-        throw noPools();
+    public void setMessageListener(@Nullable MessageListener listener) throws JMSException {
+        // a pool clears the listener of each session that comes back
+        if (listener != null) {
+            throw noPools();
+        }
     }
 
     @Override
