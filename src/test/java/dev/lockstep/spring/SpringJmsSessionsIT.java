@@ -228,6 +228,25 @@ class SpringJmsSessionsIT extends OnSharedServer {
     }
 
     @SpringTest
+    void withoutTheServerASendCommitsIfItsQueueExistsAndElseNothingDoes() throws Exception {
+        Broker.ofTestServer().http().post("/api/v1/configure", Map.of("queue", queue));
+        run(new Application().withJms().with("lockstep.url", Application.SERVER + "/nowhere"), none -> {
+            for (String name : List.of("first", "second")) {
+                commit(status -> {
+                    insert(name);
+                    jms.convertAndSend(queue, name);
+                });
+            }
+            assertSays("could not create the queue", assertThrows(IllegalStateException.class, () -> commit(status -> {
+                insert("without its message");
+                assertThrows(JmsException.class, () -> jms.convertAndSend(queue + "-missing", "swallowed"));
+            })));
+        });
+        assertEquals(List.of("first", "second"), Row.names());
+        run(none -> assertEquals(List.of("first", "second"), drain()));
+    }
+
+    @SpringTest
     void aReadOnlyTransactionAndARequestSendAtOnce() throws Exception {
         run(none -> {
             TransactionTemplate readOnly = transactions();

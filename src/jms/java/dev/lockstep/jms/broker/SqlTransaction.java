@@ -10,6 +10,9 @@ import org.jspecify.annotations.NullMarked;
 public interface SqlTransaction {
     void send(Push message);
 
+    /** Returns false, and leaves the transaction as it was, if the queue is missing. It costs more than {@link #send}. */
+    boolean sendIfQueueExists(Push message);
+
     /** @param receipt the server's name for the delivery */
     void acknowledge(String receipt);
 

@@ -46,7 +46,8 @@ public final class AllowedClasses {
                 in.setObjectInputFilter(part -> {
                     if (part.arrayLength() > (long) ELEMENTS_PER_BYTE * bytes.length || rejects(filter, part)) {
                         refused.add(nameOf(part) + " is not among the allowedClasses of an ObjectMessage, or is too deep or too long."
-                            + " In the archive and the image, LOCKSTEP_JMS_ALLOWED_CLASSES names them");
+                            + " In the archive and the image, LOCKSTEP_JMS_ALLOWED_CLASSES names them, and for the Spring starter's"
+                            + " factory lockstep.jms.allowed-classes");
                     } else if (heedsJvm && rejects(ofJvm, part)) {
                         refused.add(nameOf(part) + " in an ObjectMessage is rejected by the JVM's filter, which jdk.serialFilter sets");
                     } else {
