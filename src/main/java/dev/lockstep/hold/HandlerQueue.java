@@ -172,7 +172,8 @@ public final class HandlerQueue {
     /** See {@link HeldRepository#firstRetry}. */
     Optional<HeldRepository.PendingRetry> firstRetry(@Nullable HeldMessage own, boolean orAnyFailed) {
         return node.transactions.call(() -> node.held.firstRetry(Caller.DEFAULT_TENANT, name(), request.group(),
-            own == null ? -1 : own.message().offset(), own == null ? null : own.token(), orAnyFailed));
+            Optional.ofNullable(own).map(held -> new HeldRepository.Own(held.partitionId(), held.message().offset(), held.token())),
+            orAnyFailed));
     }
 
     private Found lease(Supplier<Delivery> pop) {

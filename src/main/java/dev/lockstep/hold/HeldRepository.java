@@ -20,7 +20,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.WeakHashMap;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.postgresql.core.BaseConnection;
 
 /** Guards the transactions of handlers and their database sessions, and renews their leases. */
@@ -71,7 +70,8 @@ public class HeldRepository extends PipelineRepository {
         from lockstep.open_message
         where partition_id = (select id from lockstep.partition
                               where queue_id = (select id from lockstep.queue where tenant = ? and name = ?) and name = 'Default')
-          and consumer_group = ? and (lease_id is null or lease_id = ?::uuid) and (message_offset = ? or ? and failures > 0)
+          and consumer_group = ? and (lease_id is null or lease_id = ?::uuid)
+          and (partition_id = ? and message_offset = ? or ? and failures > 0)
         order by message_offset limit 1""";
 
     /** The settings of each connection at its login. Empty for one that had others when a handler first got it. */
@@ -108,13 +108,18 @@ public class HeldRepository extends PipelineRepository {
     record PendingRetry(long offset, long millisLeft) {
     }
 
+    /** A message that this consumer has had, under this lease. */
+    record Own(long partitionId, long offset, UUID lease) {
+    }
+
     /**
-     * Finds the message with this offset, or optionally the oldest failed one, in the shared partition of a queue. It ignores messages
+     * Finds the consumer's own message, or optionally the oldest failed one, in the shared partition of a queue. It ignores messages
      * that other consumers have leased.
      */
-    Optional<PendingRetry> firstRetry(UUID tenant, String queue, String group, long offset, @Nullable UUID ownLease, boolean orAnyFailed) {
+    Optional<PendingRetry> firstRetry(UUID tenant, String queue, String group, Optional<Own> own, boolean orAnyFailed) {
         return select(FIRST_RETRY, row -> new PendingRetry(row.getLong("message_offset"), row.getLong("millis")),
-            tenant, queue, group, ownLease, offset, orAnyFailed).first();
+            tenant, queue, group, own.map(Own::lease).orElse(null), own.map(Own::partitionId).orElse(-1L),
+            own.map(Own::offset).orElse(-1L), orAnyFailed).first();
     }
 
     /** Begins the transaction of a handler whose messages only their lease holds. */

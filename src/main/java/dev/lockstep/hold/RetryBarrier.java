@@ -33,9 +33,9 @@ public final class RetryBarrier {
     /** Leases the blocking message if it is due, and otherwise says how long to wait. Empty if no message blocks. */
     public Optional<Found> poll(long partitionId) {
         HeldMessage own = redelivered;
-        HeldMessage ofPartition = own != null && own.partitionId() == partitionId ? own : null;
-        boolean concernsPartition = own == null || ofPartition != null || queue.isShared(partitionId);
-        return mayBlock && concernsPartition ? lease(queue.firstRetry(ofPartition, true)) : Optional.empty();
+        // either partition may be that of a deleted queue with this name, and only the database knows which
+        boolean concernsPartition = own == null || own.partitionId() == partitionId || queue.isShared(partitionId);
+        return mayBlock && concernsPartition ? lease(queue.firstRetry(own, true)) : Optional.empty();
     }
 
     /** Like {@link #poll}, for a consumer with a selector: other failed messages may be for other consumers. */
