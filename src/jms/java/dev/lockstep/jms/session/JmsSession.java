@@ -138,6 +138,7 @@ public final class JmsSession extends SessionMessages implements QueueSession, T
 
     @Override
     public void setMessageListener(@Nullable MessageListener listener) throws JMSException {
+        work.requireOpen();
         // a pool clears the listener of each session that comes back
         if (listener != null) {
             throw noPools();
