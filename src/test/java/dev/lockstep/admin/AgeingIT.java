@@ -114,6 +114,8 @@ class AgeingIT {
             + " select id, 'p', 5, 2 from lockstep.queue where tenant = " + TENANT);
         execute("insert into lockstep.queue_sample select id, clock_timestamp() - interval '91 days', 1, 1, 1 from lockstep.queue where tenant = " + TENANT);
         execute("insert into lockstep.queue_sample select id, clock_timestamp() - interval '89 days', 2, 0, 1 from lockstep.queue where tenant = " + TENANT);
+        // the job skips a sample while PostgreSQL's statistics show no write, and a session reports its writes late
+        execute("update lockstep.queue set task = '' where tenant = " + TENANT + "; select pg_stat_force_next_flush()");
 
         samples.run(RUN);
         samples.run(RUN);
