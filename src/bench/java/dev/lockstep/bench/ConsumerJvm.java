@@ -38,7 +38,7 @@ final class ConsumerJvm implements AutoCloseable {
         String[] figures = process.inputReader().lines().peek(System.out::println).filter(line -> line.startsWith(DONE)).findFirst()
             .orElseThrow(() -> new IOException("The consumers have ended")).substring(DONE.length()).split(" ", -1);
         long jobs = Long.parseLong(figures[0]);
-        return new Totals(jobs, jobs, Double.parseDouble(figures[1]), new Latencies(), Usage.NONE);
+        return new Totals(jobs, jobs, Double.parseDouble(figures[1]), new Latencies(), new Usage(0, Double.parseDouble(figures[2]), 0, 0));
     }
 
     @Override
@@ -66,7 +66,7 @@ final class ConsumerJvm implements AutoCloseable {
         WarmUp.run(bench, bench.options().firstWarmUp(), turn::take);
         while (System.in.read() >= 0) {
             Totals done = turn.take(bench.options().slice());
-            System.out.println(DONE + done.items() + " " + done.seconds());
+            System.out.println(DONE + done.items() + " " + done.seconds() + " " + done.usage().databaseCpu());
         }
         System.exit(0);
     }

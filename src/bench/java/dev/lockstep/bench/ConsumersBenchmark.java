@@ -86,6 +86,9 @@ class ConsumersBenchmark {
             owns = owns.plus(own.turn());
             others = others.plus(other.turn());
         }
-        return String.format(Locale.ROOT, "ratio %.2f, %.0f jobs a second", owns.perSecond() / others.perSecond(), owns.perSecond());
+        double cpu = owns.perThousand(owns.usage().databaseCpu());
+        double othersCpu = others.perThousand(others.usage().databaseCpu());
+        return String.format(Locale.ROOT, "ratio %.2f, %.0f jobs a second; database CPU %.3f ms a job against %.3f, ratio %.2f",
+            owns.perSecond() / others.perSecond(), owns.perSecond(), cpu, othersCpu, cpu / othersCpu);
     }
 }
