@@ -3,6 +3,7 @@ package dev.lockstep.console;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.lockstep.client.Gateway;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Management;
@@ -23,6 +24,11 @@ interface BehindProxies {
             .filter(line -> List.of(statuses).stream().noneMatch(line::contains)).toList());
     }
 
+    /** A name other than localhost, so that the browser does not take the address for secure. */
+    private static String origin(Gateway proxy) {
+        return "http://" + Browser.OTHER_NAME + ":" + proxy.port();
+    }
+
     private static long loggedWith(String text) throws IOException {
         try (Management management = Management.ofTestServer()) {
             return new String(Files.readAllBytes(management.log()), StandardCharsets.UTF_8).lines()
@@ -34,10 +40,10 @@ interface BehindProxies {
     default void showsItsDataAndNamesTheSettingIfAProxyChangesTheHost() throws IOException {
         String queue = Broker.unique("proxied");
         Broker.ofTestServer().push(queue, "p", "m", 1);
-        try (PlainProxy proxy = new PlainProxy(Map.of("/lockstep/", "/"))) {
-            String setting = "LOCKSTEP_ALLOWED_ORIGINS=" + proxy.origin();
+        try (Gateway proxy = new Gateway(Map.of("/lockstep/", "/"))) {
+            String setting = "LOCKSTEP_ALLOWED_ORIGINS=" + origin(proxy);
             browser().wide("light");
-            browser().visit(proxy.origin() + "/lockstep/#/queues/" + queue);
+            browser().visit(origin(proxy) + "/lockstep/#/queues/" + queue);
             browser().awaitText("main h1", queue);
             browser().awaitText(".band", setting);
             assertEquals(List.of(), browser().all("#not-started"));
@@ -47,7 +53,7 @@ interface BehindProxies {
             browser().press("Pause");
             browser().awaitText("dialog .remark", setting);
             assertFalse(Http.ofTestServer().get("/api/v1/pauses").text().contains(queue));
-            assertEquals(1, loggedWith(proxy.origin()));
+            assertEquals(1, loggedWith(origin(proxy)));
             leaveAfter("403");
         }
     }
@@ -63,14 +69,14 @@ interface BehindProxies {
 
     @Test
     default void saysWhatIsWrongWithAPath() throws IOException {
-        try (PlainProxy proxy = new PlainProxy(Map.of("/stripped", "/", "/kept/", "/kept/", "/part/", "/", "/part/api/", "/none/"))) {
+        try (Gateway proxy = new Gateway(Map.of("/stripped", "/", "/kept/", "/kept/", "/part/", "/", "/part/api/", "/none/"))) {
             browser().wide("light");
-            browser().visit(proxy.origin() + "/stripped");
+            browser().visit(origin(proxy) + "/stripped");
             browser().awaitText("#not-started", "must end with a slash");
             browser().look("no-slash");
-            browser().visit(proxy.origin() + "/kept/");
+            browser().visit(origin(proxy) + "/kept/");
             browser().awaitText("body", "must strip its prefix");
-            browser().visit(proxy.origin() + "/part/");
+            browser().visit(origin(proxy) + "/part/");
             browser().awaitText("main", "must forward");
             leaveAfter("404", "403", "MIME type");
         }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.client.Gateway;
 import dev.lockstep.jms.message.Failures;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
@@ -116,33 +117,33 @@ class FrameworksIT extends MessagingCase {
     @ParameterizedTest
     @ValueSource(strings = {"Spring", "Spring with its cache", "Camel"})
     void aMessageThatArrivesAfterTheStopWaitsForTheNextStart(String framework) throws Exception {
-        Relay relay = kept(new Relay());
+        Gateway gateway = kept(new Gateway());
         Callable<?> stop;
         Callable<?> start;
         if (framework.equals("Camel")) {
-            CamelContext camel = camel(relay.factory());
+            CamelContext camel = camel(gateway.factory());
             stop = () -> camel.getRouteController().stopRoute("route", 1, TimeUnit.MINUTES, false);
             start = () -> {
                 camel.getRouteController().startRoute("route");
                 return true;
             };
         } else {
-            DefaultMessageListenerContainer container = container(framework.equals("Spring") ? relay.factory()
-                : new CachingConnectionFactory(relay.factory()));
+            DefaultMessageListenerContainer container = container(framework.equals("Spring") ? gateway.factory()
+                : new CachingConnectionFactory(gateway.factory()));
             container.afterPropertiesSet();
             container.start();
             stop = Executors.callable((Runnable) container::stop);
             start = Executors.callable(container::start);
         }
-        await().until(() -> relay.calls("/pop/") > 0);
-        relay.hold("leaseId");
+        await().until(() -> gateway.calls("/pop/") > 0);
+        gateway.hold("leaseId");
         send(queue, "a");
-        relay.awaitHeld();
+        await().until(gateway::hasHeld);
         FutureTask<?> stopping = new FutureTask<>(stop);
         new Thread(stopping).start();
         await().until(() -> stopping.isDone() || Thread.getAllStackTraces().values().stream().flatMap(Stream::of)
             .anyMatch(frame -> frame.getClassName().endsWith("JmsConnection") && frame.getMethodName().equals("stop")));
-        relay.letGo();
+        gateway.letGo();
         result(stopping);
         await().until(() -> leased() == 0);
         assertEquals(List.of("a"), browse(null));
@@ -192,31 +193,31 @@ class FrameworksIT extends MessagingCase {
     @ParameterizedTest
     @ValueSource(strings = {"while it waits", "after its timeout", "before its ack"})
     void aReceiveBehindAPoolResumesAfterAnOutage(String failure) throws Exception {
-        Relay relay = kept(new Relay());
-        Connection connection = started(pool(new LockstepConnectionFactory(relay.client().patience(Duration.ZERO))));
+        Gateway gateway = kept(new Gateway());
+        Connection connection = started(pool(new LockstepConnectionFactory(gateway.client(Duration.ZERO))));
         CompletableFuture<JMSException> told = new CompletableFuture<>();
         connection.setExceptionListener(told::complete);
         MessageConsumer consumer = connection.createSession().createConsumer(queue);
         if (failure.equals("before its ack")) {
             send(queue, "a");
-            relay.hold("leaseId");
+            gateway.hold("leaseId");
             CompletableFuture<Message> received = aside(consumer::receive);
-            relay.awaitHeld();
-            relay.set(Relay.Mode.REFUSE);
-            relay.letGo();
+            await().until(gateway::hasHeld);
+            gateway.set(Gateway.Mode.REFUSE);
+            gateway.letGo();
             assertEquals("a", text(result(received)));
         }
         if (failure.equals("after its timeout")) {
-            relay.set(Relay.Mode.FREEZE);
+            gateway.set(Gateway.Mode.FREEZE);
             assertNull(consumer.receive(1));
-            relay.set(Relay.Mode.REFUSE);
+            gateway.set(Gateway.Mode.REFUSE);
         } else {
-            relay.set(Relay.Mode.REFUSE);
+            gateway.set(Gateway.Mode.REFUSE);
             assertEquals("http_503", assertThrows(JMSException.class, consumer::receive).getErrorCode());
         }
         assertEquals("http_503", result(told).getErrorCode());
 
-        relay.set(Relay.Mode.FORWARD);
+        gateway.set(Gateway.Mode.FORWARD);
         send(queue, "a");
         assertEquals("a", text(consumer.receive(PATIENCE)));
     }
@@ -264,14 +265,14 @@ class FrameworksIT extends MessagingCase {
 
     @Test
     void aHealthCheckAsksTheServerAndAStartDoesNot() throws Exception {
-        Relay relay = kept(new Relay());
-        relay.set(Relay.Mode.REFUSE);
-        JmsPoolConnectionFactory pool = pool(relay.factory());
+        Gateway gateway = kept(new Gateway());
+        gateway.set(Gateway.Mode.REFUSE);
+        JmsPoolConnectionFactory pool = pool(gateway.factory());
         started(pool);
-        assertEquals(0, relay.calls(""));
+        assertEquals(0, gateway.calls(""));
         assertThrows(JMSException.class, () -> health(pool));
 
-        relay.set(Relay.Mode.FORWARD);
+        gateway.set(Gateway.Mode.FORWARD);
         // a check has only three seconds
         assertEquals("Lockstep", await().ignoreException(JMSException.class).until(() -> health(pool), Objects::nonNull));
         // a pool that could not read the version would take the provider for one of JMS 1.1, and refuse this

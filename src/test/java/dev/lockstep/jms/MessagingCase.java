@@ -3,6 +3,7 @@ package dev.lockstep.jms;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import dev.lockstep.client.Gateway;
 import dev.lockstep.client.LockstepClient;
 import dev.lockstep.jms.message.Failures;
 import dev.lockstep.step.Push;
@@ -36,13 +37,13 @@ import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 
-/** A queue and a topic of its own for each test, a context to send with, and a relay that can take the server away. */
+/** A queue and a topic of its own for each test, a context to send with, and a gateway that can take the server away. */
 abstract class MessagingCase {
     static final long PATIENCE = 60_000;
     /** Shorter than a lease, a lifetime and the client's patience, so that the end of none of these can pass for the work of a close. */
     static final Duration SOON = Duration.ofSeconds(20);
 
-    final LockstepClient client = new LockstepClient(Relay.SERVER);
+    final LockstepClient client = new LockstepClient(Gateway.SERVER);
     final LockstepConnectionFactory factory = new LockstepConnectionFactory(client);
     final Broker broker = Broker.ofTestServer();
     final TestDatabase database = TestDatabase.ofTestServer();
@@ -61,9 +62,9 @@ abstract class MessagingCase {
     @AfterEach
     void closeAll() throws Exception {
         Thread.interrupted();
-        opened.stream().filter(Relay.class::isInstance).map(Relay.class::cast).forEach(relay -> {
-            relay.set(Relay.Mode.FORWARD);
-            relay.letGo();
+        opened.stream().filter(Gateway.class::isInstance).map(Gateway.class::cast).forEach(gateway -> {
+            gateway.set(Gateway.Mode.FORWARD);
+            gateway.letGo();
         });
         for (AutoCloseable one : opened) {
             one.close();

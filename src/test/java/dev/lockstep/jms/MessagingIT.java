@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.client.Gateway;
 import dev.lockstep.jms.message.Failures;
 import dev.lockstep.step.Json;
 import dev.lockstep.step.Push;
@@ -57,13 +58,13 @@ class MessagingIT extends MessagingCase {
     /** As a client of WildFly or Artemis is written. Its first server is gone, and its password is the old one. */
     @Test
     void servesAClientThatKnowsOnlyJndi() throws Exception {
-        Context names = JndiTest.context("java.naming.provider.url=(http://localhost:" + FreePorts.next() + "," + Relay.SERVER
+        Context names = JndiTest.context("java.naming.provider.url=(http://localhost:" + FreePorts.next() + "," + Gateway.SERVER
             + ")?ha=true&clientID=" + name + "&deserializationAllowList=dev.lockstep", "queue.jms/queue/test=" + name);
         Queue found = (Queue) names.lookup("jms/queue/test");
         try (JMSContext remote = ((ConnectionFactory) names.lookup("jms/RemoteConnectionFactory")).createContext("guest", "guest")) {
             names.close();
-            jms.createProducer().send(queue, Relay.Mode.FORWARD);
-            assertEquals(Relay.Mode.FORWARD, remote.createConsumer(found).receiveBody(Relay.Mode.class, PATIENCE));
+            jms.createProducer().send(queue, Gateway.Mode.FORWARD);
+            assertEquals(Gateway.Mode.FORWARD, remote.createConsumer(found).receiveBody(Gateway.Mode.class, PATIENCE));
             assertEquals(name, remote.getClientID());
         }
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.client.Gateway;
 import dev.lockstep.jms.broker.BackgroundTask;
 import dev.lockstep.jms.message.Failures;
 import jakarta.jms.Connection;
@@ -49,14 +50,14 @@ class StoppingConsumersIT extends MessagingCase {
     @ParameterizedTest
     @ValueSource(strings = {"stop", "close the consumer", "close the session", "close the connection"})
     void givesBackWhatAPopBringsAfterTheEnd(String end) throws Exception {
-        Relay relay = kept(new Relay());
-        Connection connection = started(relay.factory());
+        Gateway gateway = kept(new Gateway());
+        Connection connection = started(gateway.factory());
         Session session = connection.createSession();
         MessageConsumer consumer = session.createConsumer(queue);
         send(queue, "a", "b");
-        relay.hold("leaseId");
+        gateway.hold("leaseId");
         CompletableFuture<Optional<Message>> received = aside(() -> Optional.ofNullable(consumer.receive()));
-        relay.awaitHeld();
+        await().until(gateway::hasHeld);
         Thread ending = new Thread(() -> Failures.run(switch (end) {
             case "stop" -> connection::stop;
             case "close the consumer" -> consumer::close;
@@ -65,7 +66,7 @@ class StoppingConsumersIT extends MessagingCase {
         }));
         ending.start();
         await().until(() -> Set.of(Thread.State.WAITING, Thread.State.TIMED_WAITING, Thread.State.TERMINATED).contains(ending.getState()));
-        relay.letGo();
+        gateway.letGo();
         ending.join();
         connection.close();
 
@@ -76,32 +77,32 @@ class StoppingConsumersIT extends MessagingCase {
 
     @Test
     void givesBackWhatAPopBringsAfterAnInterrupt() throws Exception {
-        Relay relay = kept(new Relay());
-        MessageConsumer consumer = started(relay.factory()).createSession().createConsumer(queue);
+        Gateway gateway = kept(new Gateway());
+        MessageConsumer consumer = started(gateway.factory()).createSession().createConsumer(queue);
         send(queue, "a");
-        relay.hold("leaseId");
+        gateway.hold("leaseId");
         ExecutorService thread = Executors.newSingleThreadExecutor();
         Future<Boolean> staysInterrupted = thread.submit(() -> {
             assertThrows(JMSException.class, consumer::receive);
             return Thread.interrupted();
         });
-        relay.awaitHeld();
+        await().until(gateway::hasHeld);
         thread.shutdownNow();
         assertTrue(result(staysInterrupted));
-        relay.letGo();
+        gateway.letGo();
         assertCounted(jms.createConsumer(queue), "a:1");
     }
 
     @Test
     void aPopThatHangsDelaysOnlyItsOwnQueueAndNotForEver() throws Exception {
-        Relay relay = kept(new Relay());
-        LockstepConnectionFactory slow = relay.factory();
+        Gateway gateway = kept(new Gateway());
+        LockstepConnectionFactory slow = gateway.factory();
         send(queue, "a", "b");
         send(jms.createQueue(name + "-other"), "other");
-        relay.hold("\"a\"");
+        gateway.hold("\"a\"");
         try (JMSContext first = slow.createContext()) {
             assertNull(first.createConsumer(queue).receive(100));
-            relay.awaitHeld();
+            await().until(gateway::hasHeld);
         }
         JMSContext next = kept(slow.createContext());
 
@@ -114,15 +115,15 @@ class StoppingConsumersIT extends MessagingCase {
 
     @Test
     void receiveNoWaitWaitsForASlowAnswer() throws Exception {
-        Relay relay = kept(new Relay());
-        MessageConsumer consumer = started(relay.factory()).createSession().createConsumer(queue);
+        Gateway gateway = kept(new Gateway());
+        MessageConsumer consumer = started(gateway.factory()).createSession().createConsumer(queue);
         send(queue, "a");
-        relay.hold("leaseId");
+        gateway.hold("leaseId");
         CompletableFuture<Message> received = aside(consumer::receiveNoWait);
-        relay.awaitHeld();
+        await().until(gateway::hasHeld);
 
         await().during(BackgroundTask.GRACE.multipliedBy(3).dividedBy(2)).atMost(Duration.ofSeconds(5)).until(() -> !received.isDone());
-        relay.letGo();
+        gateway.letGo();
 
         assertEquals("a:1", counted(result(received)));
     }
@@ -130,27 +131,27 @@ class StoppingConsumersIT extends MessagingCase {
     @ParameterizedTest
     @ValueSource(strings = {"receive", "stop", "close", "roll back"})
     void keepsAMessageThatArrivesLateForTheNextReceive(String next) throws Exception {
-        Relay relay = kept(new Relay());
-        Connection connection = started(relay.factory());
+        Gateway gateway = kept(new Gateway());
+        Connection connection = started(gateway.factory());
         Session session = connection.createSession(Session.SESSION_TRANSACTED);
         MessageConsumer consumer = session.createConsumer(queue);
         send(queue, "a", "b");
         assertEquals("a", text(consumer.receive(PATIENCE)));
-        relay.hold("leaseId");
+        gateway.hold("leaseId");
         assertNull(consumer.receive(100));
-        relay.awaitHeld();
-        relay.letGo();
+        await().until(gateway::hasHeld);
+        gateway.letGo();
         await().until(() -> Thread.getAllStackTraces().values().stream().flatMap(Stream::of)
             .noneMatch(frame -> frame.getClassName().endsWith("MessagePoller")));
         assertEquals(2, leased());
 
         if (next.equals("receive")) {
-            relay.set(Relay.Mode.FREEZE);
+            gateway.set(Gateway.Mode.FREEZE);
             assertEquals("b:1", counted(consumer.receive(100)));
         } else if (next.equals("roll back")) {
             session.rollback();
             assertEquals(Set.of("a:2", "b:1"), Set.of(counted(consumer.receive(PATIENCE)), counted(consumer.receive(PATIENCE))));
-            assertEquals(1, relay.calls("/pull/release"));
+            assertEquals(1, gateway.calls("/pull/release"));
         } else {
             Failures.run(next.equals("stop") ? connection::stop : consumer::close);
             await().atMost(SOON).until(() -> leased() == 1);
@@ -160,12 +161,12 @@ class StoppingConsumersIT extends MessagingCase {
 
     @Test
     void pollingWithoutAServerTellsTheExceptionListener() throws Exception {
-        Relay relay = kept(new Relay());
-        Connection connection = started(new LockstepConnectionFactory(relay.client().patience(Duration.ofMillis(1500))));
+        Gateway gateway = kept(new Gateway());
+        Connection connection = started(new LockstepConnectionFactory(gateway.client(Duration.ofMillis(1500))));
         BlockingQueue<JMSException> told = new LinkedBlockingQueue<>();
         connection.setExceptionListener(told::add);
         MessageConsumer consumer = connection.createSession().createConsumer(queue);
-        relay.set(Relay.Mode.REFUSE);
+        gateway.set(Gateway.Mode.REFUSE);
 
         assertNull(consumer.receive(1));
         await().atMost(SOON).until(() -> told.size() == 1);
@@ -177,25 +178,25 @@ class StoppingConsumersIT extends MessagingCase {
 
     @Test
     void returnsAMessageWhoseAckGetsNoAnswer() throws Exception {
-        Relay relay = kept(new Relay());
-        MessageConsumer consumer = started(relay.factory()).createSession().createConsumer(queue);
+        Gateway gateway = kept(new Gateway());
+        MessageConsumer consumer = started(gateway.factory()).createSession().createConsumer(queue);
         send(queue, "a");
-        relay.hold("/transaction");
+        gateway.hold("/transaction");
         assertEquals("a", text(aside(consumer::receive).get(SOON.toSeconds(), TimeUnit.SECONDS)));
-        relay.awaitHeld();
-        relay.letGo();
+        await().until(gateway::hasHeld);
+        gateway.letGo();
         assertEquals(0, leased());
         assertEquals(List.of(), browse(null));
     }
 
     @Test
     void repeatsAnAckBeyondThePatienceOfItsClient() throws Exception {
-        Relay relay = kept(new Relay());
+        Gateway gateway = kept(new Gateway());
         send(queue, "a");
-        started(new LockstepConnectionFactory(relay.client().patience(Duration.ZERO))).createSession().createConsumer(queue)
-            .setMessageListener(message -> relay.set(Relay.Mode.REFUSE));
-        await().until(() -> relay.calls("/transaction") > 1);
-        relay.set(Relay.Mode.FORWARD);
+        started(new LockstepConnectionFactory(gateway.client(Duration.ZERO))).createSession().createConsumer(queue)
+            .setMessageListener(message -> gateway.set(Gateway.Mode.REFUSE));
+        await().until(() -> gateway.calls("/transaction") > 1);
+        gateway.set(Gateway.Mode.FORWARD);
         await().atMost(SOON).until(() -> leased() == 0);
         assertEquals(List.of(), browse(null));
     }
@@ -287,9 +288,9 @@ class StoppingConsumersIT extends MessagingCase {
 
     @ParameterizedTest
     @ValueSource(strings = {"REFUSE", "FREEZE"})
-    void neitherWaitsForAnAbsentServerNorForgetsWhatItHolds(Relay.Mode away) throws Exception {
-        Relay relay = kept(new Relay());
-        Connection connection = kept(relay.factory().createConnection());
+    void neitherWaitsForAnAbsentServerNorForgetsWhatItHolds(Gateway.Mode away) throws Exception {
+        Gateway gateway = kept(new Gateway());
+        Connection connection = kept(gateway.factory().createConnection());
         connection.setClientID(name);
         connection.start();
         Session session = connection.createSession(Session.CLIENT_ACKNOWLEDGE);
@@ -301,41 +302,41 @@ class StoppingConsumersIT extends MessagingCase {
         send(queue, "a");
         assertNotNull(consumer.receive(PATIENCE));
 
-        relay.set(away);
+        gateway.set(away);
         aside(() -> {
             assertNull(consumer.receive(100));
             connection.close();
             return true;
         }).get(SOON.toSeconds(), TimeUnit.SECONDS);
 
-        relay.set(Relay.Mode.FORWARD);
+        gateway.set(Gateway.Mode.FORWARD);
         await().atMost(SOON).until(() -> groups() == 0 && leased() == 0 && client.key("jms.clients", name).isEmpty());
     }
 
     @Test
     void goesOnAfterAnOutageAndTellsOfALongOne() throws Exception {
-        Relay relay = kept(new Relay());
-        Connection connection = started(new LockstepConnectionFactory(relay.client().patience(Duration.ofMillis(100))));
+        Gateway gateway = kept(new Gateway());
+        Connection connection = started(new LockstepConnectionFactory(gateway.client(Duration.ofMillis(100))));
         CompletableFuture<JMSException> told = new CompletableFuture<>();
         CompletableFuture<Message> heard = new CompletableFuture<>();
         connection.setExceptionListener(told::complete);
         connection.createSession().createConsumer(topic).setMessageListener(heard::complete);
         MessageConsumer consumer = connection.createSession().createConsumer(queue);
 
-        relay.set(Relay.Mode.REFUSE);
+        gateway.set(Gateway.Mode.REFUSE);
         assertEquals("http_503", assertThrows(JMSException.class, consumer::receive).getErrorCode());
         assertEquals("http_503", result(told).getErrorCode());
         send(topic, "a");
         send(queue, "b");
-        relay.set(Relay.Mode.FORWARD);
+        gateway.set(Gateway.Mode.FORWARD);
         assertEquals(List.of("a:1", "b:1"), List.of(counted(result(heard)), counted(consumer.receive(PATIENCE))));
     }
 
     @Test
     void worksWithAServerOfTheReleaseBefore() throws Exception {
-        Relay relay = kept(new Relay());
-        relay.without("/api/v1/pull/join", "/api/v1/pull/release");
-        JMSConsumer consumer = kept(relay.factory().createContext()).createConsumer(topic, "Kind = 'a'");
+        Gateway gateway = kept(new Gateway());
+        gateway.without("/api/v1/pull/join", "/api/v1/pull/release");
+        JMSConsumer consumer = kept(gateway.factory().createContext()).createConsumer(topic, "Kind = 'a'");
         send(topic, "b", "b", "b", "b", "a1", "b", "a2");
         assertThrows(MessageFormatRuntimeException.class, () -> consumer.receiveBody(Map.class, PATIENCE));
         assertEquals(Set.of("a1", "a2"), Set.of(text(consumer.receive(PATIENCE)), text(consumer.receive(PATIENCE))));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.client.Gateway;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import jakarta.jms.IllegalStateRuntimeException;
@@ -83,17 +84,17 @@ class SubscriptionsIT extends MessagingCase {
     @ParameterizedTest
     @ValueSource(strings = {"Default", "group"})
     void passesThousandsInAFewCallsAndKeepsTheOrderOfTheRest(String partition) throws Exception {
-        Relay relay = kept(new Relay());
-        JMSConsumer consumer = kept(relay.factory().createContext()).createConsumer(topic, "kind = 'mine'");
+        Gateway gateway = kept(new Gateway());
+        JMSConsumer consumer = kept(gateway.factory().createContext()).createConsumer(topic, "kind = 'mine'");
         Set<Integer> mine = Set.of(3000, 3001, 3005, 3100);
         Step step = new Step();
         IntStream.range(0, 3200).forEach(i -> step.push(Push.to(stored, i).partition(partition)
             .header("kind", mine.contains(i) ? "mine" : "other")));
         client.apply(step);
 
-        long before = relay.calls("");
+        long before = gateway.calls("");
         assertCounted(consumer, "3000:1");
-        assertTrue(relay.calls("") - before <= 30, () -> relay.calls("") - before + " calls");
+        assertTrue(gateway.calls("") - before <= 30, () -> gateway.calls("") - before + " calls");
         assertCounted(consumer, "3001:1", "3005:1", "3100:1");
         assertNull(consumer.receiveNoWait());
     }
