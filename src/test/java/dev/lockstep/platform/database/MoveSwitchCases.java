@@ -76,19 +76,20 @@ interface MoveSwitchCases {
     default void leavesNoPooledSessionReadOnly() throws IOException {
         Pair pair = servers().small("pooled");
         pair.move(0, "--copy");
-        try (MovePooler pooler = new MovePooler(pair.to); SqlSession brake = SqlSession.open(servers().newServer())) {
+        try (PgBouncer pooler = new PgBouncer(pair.to, "default_pool_size = 1");
+                SqlSession brake = SqlSession.open(servers().newServer())) {
             // holds up the transaction that opens the new database, so that the pooler connects during it
             brake.run("alter database pooled set work_mem = '5MB'");
             CompletableFuture<String> move = CompletableFuture.supplyAsync(() -> pair.move(0));
             await().until(() -> servers().newServer().number(
                 "select count(*) from pg_stat_activity where datname = 'pooled' and wait_event = 'transactionid'") == 1);
-            assertEquals("on", pooler.database().text("show transaction_read_only"));
+            assertEquals("on", pooler.pooled().text("show transaction_read_only"));
             brake.rollback();
             move.join();
-            assertEquals("off", pooler.database().text("show transaction_read_only"));
+            assertEquals("off", pooler.pooled().text("show transaction_read_only"));
 
             pooler.reconnect();
-            pair.through(pooler.database()).executeByLibpq(WRITE);
+            pair.through(pooler.pooled()).executeByLibpq(WRITE);
             assertEquals(1, pair.to.number("select count(*) from \"Order's\""));
         }
     }
@@ -96,9 +97,9 @@ interface MoveSwitchCases {
     @Test
     default void refusesToWorkThroughAPooler() throws IOException {
         Pair pair = servers().small("indirect");
-        try (MovePooler pooler = new MovePooler(pair.to)) {
-            assertPrinted(pair.through(pooler.database()).move(1, "--check"), "is a connection pooler");
-            assertEquals("origin", pooler.database().text("show session_replication_role"));
+        try (PgBouncer pooler = new PgBouncer(pair.to, "default_pool_size = 1")) {
+            assertPrinted(pair.through(pooler.pooled()).move(1, "--check"), "is a connection pooler");
+            assertEquals("origin", pooler.pooled().text("show session_replication_role"));
         }
     }
 

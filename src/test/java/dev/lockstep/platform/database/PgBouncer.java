@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.lockstep.testing.FreePorts;
+import dev.lockstep.testing.Programs;
 import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
 import java.io.BufferedReader;
@@ -35,17 +36,18 @@ final class PgBouncer implements AutoCloseable {
         Path folder = Files.createDirectories(Path.of(System.getProperty("test.build.directory"), "processes", "pooler-" + port));
         Path configuration = Files.writeString(folder.resolve("pgbouncer.ini"), """
             [databases]
-            %s = host=127.0.0.1 port=%d user=postgres password=%s
+            %s = host=127.0.0.1 port=%d user=postgres password='%s'
             [pgbouncer]
             listen_addr = 127.0.0.1
             listen_port = %d
             unix_socket_dir =
             auth_type = any
+            admin_users = postgres
             pool_mode = transaction
             default_pool_size = %d
             %s
             %s
-            """.formatted(name, database.port(), database.password(), port, SESSIONS,
+            """.formatted(name, database.port(), database.password().replace("'", "''"), port, SESSIONS,
             canKeepStatements() ? "max_prepared_statements = 0" : "", String.join("\n", settings)));
         List<String> command = new ArrayList<>(List.of(PROGRAM.toString(), configuration.toString()));
         // PgBouncer refuses to run as root
@@ -73,6 +75,11 @@ final class PgBouncer implements AutoCloseable {
     /** The database through the pooler, without prepared statements. */
     TestDatabase pooled() {
         return TestDatabase.at(url() + "?prepareThreshold=0");
+    }
+
+    /** Replaces the sessions of the pool. */
+    void reconnect() {
+        Programs.assertSucceeds("psql", "-X", "-c", "RECONNECT " + name, "postgresql://postgres@127.0.0.1:" + port + "/pgbouncer");
     }
 
     void runInEachSession(String sql) {
