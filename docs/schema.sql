@@ -1419,6 +1419,32 @@ begin
         hint = 'End that transaction, and start the server again.';
 end $function$;
 
+CREATE OR REPLACE FUNCTION lockstep.measure_claim(in_partition bigint, first bigint, messages bigint, per_message bigint, max_bytes bigint)
+ RETURNS bigint[]
+ LANGUAGE plpgsql
+ STABLE
+ SET enable_seqscan TO 'off'
+AS $function$
+declare
+    stop constant bigint := first + least(messages, max_bytes / per_message);
+    fitting bigint;
+    bytes bigint;
+begin
+    select count(*), count(*) * per_message
+        + coalesce(sum(octet_length(m.payload) + octet_length(m.transaction_id) + coalesce(octet_length(m.headers), 0)), 0)
+    into fitting, bytes
+    from "lockstep".message m where m.partition_id = in_partition and m.message_offset >= first and m.message_offset < stop;
+    -- a running sum takes twice as long, and usually all fit
+    if bytes > max_bytes then
+        select count(*), coalesce(max(n.total), 0) into fitting, bytes
+        from (select sum(octet_length(m.payload) + octet_length(m.transaction_id) + coalesce(octet_length(m.headers), 0) + per_message)
+                  over (order by m.message_offset) as total
+              from "lockstep".message m where m.partition_id = in_partition and m.message_offset >= first and m.message_offset < stop) n
+        where n.total <= max_bytes;
+    end if;
+    return array[fitting, bytes];
+end $function$;
+
 CREATE OR REPLACE FUNCTION lockstep.missing_indexes(OUT name text, OUT of_table regclass, OUT definition text)
  RETURNS SETOF record
  LANGUAGE sql
@@ -1455,6 +1481,26 @@ AS $function$
         ) as w (name, of_table, definition)
     where not exists (select from pg_index i where i.indexrelid = to_regclass('"lockstep".' || w.name) and i.indisvalid)
 $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.not_for_group(in_partition bigint, in_group text, first bigint, messages bigint, ahead bigint)
+ RETURNS bigint[]
+ LANGUAGE plpgsql
+ STABLE
+ SET enable_seqscan TO 'off'
+AS $function$
+declare
+    offsets bigint[];
+begin
+    offsets := array(
+        select m.message_offset from "lockstep".message m
+        where m.partition_id = in_partition and m.message_offset >= first and m.message_offset < first + least(messages, ahead)
+            and m.only_group <> in_group
+        order by m.message_offset);
+    if offsets[1] = first and messages < ahead then
+        return "lockstep".not_for_group(in_partition, in_group, first, ahead, ahead);
+    end if;
+    return offsets;
+end $function$;
 
 CREATE OR REPLACE FUNCTION lockstep.options_fault(options jsonb, max_headers bigint, max_header_bytes bigint)
  RETURNS text

@@ -9,6 +9,7 @@ import dev.lockstep.citus.MoveRaces.Pair;
 import dev.lockstep.documents.ExampleCalls;
 import dev.lockstep.http.HttpCases;
 import dev.lockstep.jobs.TestJobs;
+import dev.lockstep.platform.database.ClaimFunctionsIT;
 import dev.lockstep.platform.database.OldCell;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.CitusCluster;
@@ -191,6 +192,11 @@ class TwoNodesOnCitus {
 
         assertEquals("cancelled", jobs.cancel("a"));
         assertEquals("b", jobs.pop().get("data").asText());
+    }
+
+    @Test
+    void theWorkerRunsTheFunctionsOfAPop() {
+        ClaimFunctionsIT.assertServesAPopThatCallsBoth(first);
     }
 
     private void configure(String queue, Map<String, Object> options) {

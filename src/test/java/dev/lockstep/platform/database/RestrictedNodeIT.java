@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.lockstep.http.HttpCases;
 import dev.lockstep.released.SlowHandler;
 import dev.lockstep.released.SlowJobs;
+import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Distribution;
 import dev.lockstep.testing.ServerProcess;
 import java.io.IOException;
@@ -77,6 +78,12 @@ class RestrictedNodeIT {
         roles.asNode().execute("select lockstep.push(?, '0')", SlowHandler.QUEUE);
 
         await().until(() -> SlowJobs.attemptsOfHandlers(node).equals(List.of("1")));
+    }
+
+    @Test
+    @Order(3)
+    void mayCallTheFunctionsOfAPop() {
+        ClaimFunctionsIT.assertServesAPopThatCallsBoth(new Broker(node.http()));
     }
 
     @Test

@@ -300,7 +300,11 @@ class RowsReadIT implements WhatLiesAround, JobsAmongMany, BadDays, OvertakenJob
         String run = UUID.randomUUID().toString();
         broker.http().post("/api/v1/configure", Map.of("queue", "limited", "options", Map.of("maxLeased", 9, "limitKey", "partition")));
         broker.push(IntStream.range(0, rounds).mapToObj(i -> Broker.item("limited", run + "-" + i, null, i)).toList());
+        broker.http().post("/api/v1/configure",
+            Map.of("queue", "keyed", "options", Map.of("maxLeased", 9, "limitKey", "/key", "maxDeliveries", 9)));
         for (int i = 0; i < rounds; i++) {
+            broker.push(List.of(Broker.item("keyed", "p", null, Map.of("key", 1)), Broker.item("keyed", "p", null, Map.of("key", 1))));
+            assertEquals(2, Broker.messages(broker.pop("keyed", "consumerGroup=g&subscriptionMode=all&batch=3&autoAck=true")).size());
             broker.push("in", "p", "transaction-of-" + run + "-" + i, i);
             broker.push("in", "q", "transaction-of-" + run + "-" + i, i);
             broker.push("out", run + "-" + i, null, i);
