@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Calls each method of the Java API after a flush, while the pool is empty. docs/java.md lists those that need another connection. */
+/** Calls each method of the Java API after a flush, with an empty pool. docs/java-reference.md lists those that need a connection. */
 interface SecondConnectionCases {
     String AT_COMMIT = "Lockstep.applyAtCommit/1";
 

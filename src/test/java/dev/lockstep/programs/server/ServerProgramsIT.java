@@ -93,7 +93,7 @@ class ServerProgramsIT implements ProgramCases {
         assertConsumersGoOn();
     }
 
-    /** The limits that docs/java.md names. */
+    /** The limits that docs/java-reference.md names. */
     @Test
     void aMethodWithoutItsOwnConnectionOrTransactionIsNotAtomic() {
         assertStored(List.of(1), List.of(), inServlet("connection { required { twins { held apply } throw } }"));
