@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @RunAsClient
 class GuidesIT {
     private static final String NAMES = "\\b(payments|mails|welcomed|carts|monthly-report|unpaid|receipts|morning-report|reports|rows"
-        + "|thumbnails|greetings|statements|newsletters)\\b";
+        + "|thumbnails|greetings|statements|newsletters|parcels|north|reminders|exports)\\b";
 
     private final Broker broker = Broker.ofTestServer();
     @TempDir
@@ -122,6 +122,23 @@ class GuidesIT {
     @Test
     void aTimerIsCancelledAndAScheduleShowsItsRuns() throws IOException, InterruptedException {
         assertInOrder(run("timers.md"), "\"scheduled\"", "\"cancelled\"", "\"nextRuns\"");
+    }
+
+    @Test
+    void aFilteredGroupGetsOnlyTheHeavyParcel() throws IOException, InterruptedException {
+        String output = run("filters.md");
+        assertInOrder(output, "\"queued\"", "\"data\":{\"weight\":3}");
+        assertFalse(output.contains("{\"weight\":1}"), output);
+    }
+
+    @Test
+    void aReminderWaitsAmongTheDelayedMessages() throws IOException, InterruptedException {
+        assertInOrder(run("messages.md"), "{\"order\":\"order-7\"}", "\"maxBacklog\":10000");
+    }
+
+    @Test
+    void retentionIsSetAndTheStorageIsShown() throws IOException, InterruptedException {
+        assertInOrder(run("storage.md"), "\"completedRetentionSeconds\":604800", "\"queues\"");
     }
 
     @Test
