@@ -34,63 +34,65 @@ public class WalkRepository extends PipelineRepository {
         from lockstep.queue q where q.tenant = ? and q.name = ?""";
 
     /** The groups of the partition {@code p}. Each has never got the messages before {@code began}. */
-    private static final String READERS = """
+    private static final String READERS = Sql.of("""
         (select r.name, c.partition_id, c.consumer_group, c.committed, c.scanned, c.marks, n.after_mark,
              case when c.committed is null then n.after_mark else least(c.seek_offset, coalesce(c.start_offset, 0)) end as began
          from (select consumer_group as name from lockstep.cursor_key where partition_id = p.id
                union
                select name from lockstep.consumer_group where queue_id = p.queue_id) r
          left join lateral (select * from lockstep.consumer_group where queue_id = p.queue_id and name = r.name offset 0) g on true
-         left join lateral %s c on true
-         cross join lateral (select %s as after_mark offset 0) n)"""
-        .formatted(Newest.narrow("lockstep.cursor", "partition_id, consumer_group", "p.id, r.name", "partition_id", "consumer_group",
-            "committed", "scanned", "marks", "start_offset", "seek_offset"), Backlog.AFTER_MARK);
+         left join lateral ${cursor} c on true
+         cross join lateral (select ${afterMark} as after_mark offset 0) n)""")
+        .with("cursor", Newest.narrow("lockstep.cursor", "partition_id, consumer_group", "p.id, r.name", "partition_id", "consumer_group",
+            "committed", "scanned", "marks", "start_offset", "seek_offset"))
+        .with("afterMark", Backlog.AFTER_MARK)
+        .text();
 
-    private static final String PARTITIONS = """
+    private static final String PARTITIONS = Sql.of("""
         select p.name, p.next_offset,
             p.has_delayed and exists (select from lockstep.delayed_message d where d.partition_id = p.id offset 0) as has_delayed,
             p.log_start < p.next_offset and (
                 select coalesce(bool_or(c.scanned is not null or c.after_mark < p.next_offset) or min(c.began) > p.log_start, true)
-                from %s c) as is_awaited, p.id
+                from ${readers} c) as is_awaited, p.id
         from (select * from lockstep.partition where queue_id = ? and name > ? order by name limit ?) p
-        order by p.name""".formatted(READERS);
+        order by p.name""")
+        .with("readers", READERS)
+        .text();
 
-    private static final String PLACE = """
-        (select p.* from (select ?::bigint as queue_id, ?::text as name) w cross join lateral %s p where p.id <= ?)"""
-        .formatted(Newest.of("lockstep.partition", "queue_id, name", "w.queue_id, w.name"));
+    private static final String PLACE = Sql.of("""
+        (select p.* from (select ?::bigint as queue_id, ?::text as name) w cross join lateral ${partition} p where p.id <= ?)""")
+        .with("partition", Newest.of("lockstep.partition", "queue_id, name", "w.queue_id, w.name"))
+        .text();
 
-    private static final String END_OF_LOG = "select p.next_offset from %s p".formatted(PLACE);
+    private static final String END_OF_LOG = Sql.of("select p.next_offset from ${partition} p").with("partition", PLACE).text();
 
     /** Ends the rows where their bytes fill a page. */
-    private static final String MEASURED = """
+    private static final Sql MEASURED = Sql.of("""
         select *
         from (select m.*, sum(coalesce(octet_length(m.payload), 0) + coalesce(octet_length(m.headers), 0)
-                  + coalesce(octet_length(m.transaction_id), 0)) over (order by %%2$s rows between unbounded preceding and 1 preceding)
+                  + coalesce(octet_length(m.transaction_id), 0)) over (order by ${order} rows between unbounded preceding and 1 preceding)
                   as bytes_before, count(*) over () as found
-              from (%%1$s) m) m
-        where coalesce(bytes_before, 0) < %d order by %%2$s""".formatted(PAGE_BYTES);
+              from (${rows}) m) m
+        where coalesce(bytes_before, 0) < ${pageBytes} order by ${order}""")
+        .with("pageBytes", PAGE_BYTES);
 
-    private static final String DELAYED = MEASURED.formatted("""
+    private static final String DELAYED_ROWS = Sql.of("""
         select d.partition_id, -1::bigint as message_offset, d.due_at, d.message_id, d.transaction_id, d.headers, d.encrypted,
             case when a.reads_payload then d.payload end as payload, false as is_copy
         from (select ?::timestamptz as due_at, ?::uuid as message_id, ?::bigint as most, ?::boolean as reads_payload) a
-        cross join %s p
+        cross join ${partition} p
         cross join lateral (select * from lockstep.delayed_message d
                             where d.partition_id = p.id and (d.due_at, d.message_id) < (a.due_at, a.message_id)
-                            order by d.due_at desc, d.message_id desc limit a.most) d""".formatted(PLACE), "due_at desc, message_id desc");
+                            order by d.due_at desc, d.message_id desc limit a.most) d""")
+        .with("partition", PLACE)
+        .text();
+    private static final String DELAYED = MEASURED.with("rows", DELAYED_ROWS).with("order", "due_at desc, message_id desc").text();
 
     /**
      * The next offsets before the start of all groups, behind the slowest one, open, or overtaken. A row has no message if that is
      * cancelled, or if all groups have settled it. One old retry therefore does not make the walk read what has finished since.
      */
-    private static final String LOG = """
-        with a as materialized (
-            select p.*, greatest(w.first, p.log_start) as first, w.until, w.most, w.reads_payload
-            from (select ?::bigint as first, ?::bigint as until, ?::bigint as most, ?::boolean as reads_payload) w cross join %s p
-        ), reader as materialized (
-            select c.* from a p cross join lateral %s c
-        )
-        """.formatted(PLACE, READERS) + MEASURED.formatted(Sql.of("""
+    private static final String LOG_ROWS = Sql.of("""
         select a.id as partition_id, k.message_offset, null::timestamptz as due_at, m.message_id,
             coalesce(m.replay_of, m.transaction_id) as transaction_id, m.headers, m.encrypted,
             case when a.reads_payload then m.payload end as payload, m.replay_of is not null or m.only_group is not null as is_copy
@@ -122,7 +124,20 @@ public class WalkRepository extends PipelineRepository {
         .with("overtaken", SharedCursors.overtaken("c", "a.first - 1", "order by m.message_offset + 0 limit a.most"))
         .with("isNotCancelled", CancellationRepository.isNotCancelled("m"))
         .with("hasSettled", SharedCursors.hasSettled("c", "m"))
-        .text(), "message_offset");
+        .text();
+
+    private static final String LOG = Sql.of("""
+        with a as materialized (
+            select p.*, greatest(w.first, p.log_start) as first, w.until, w.most, w.reads_payload
+            from (select ?::bigint as first, ?::bigint as until, ?::bigint as most, ?::boolean as reads_payload) w cross join ${partition} p
+        ), reader as materialized (
+            select c.* from a p cross join lateral ${readers} c
+        )
+        ${page}""")
+        .with("partition", PLACE)
+        .with("readers", READERS)
+        .with("page", MEASURED.with("rows", LOG_ROWS).with("order", "message_offset").text())
+        .text();
 
     /** A queue, and the filter for its messages. */
     record Search(UUID tenant, String queue, long queueId, MessageFilter filter) {
