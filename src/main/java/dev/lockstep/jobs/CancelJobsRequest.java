@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The body of a cancellation by a filter. A mistake in it could cancel the wrong jobs, so whatever other routes only warn of is refused.
+ * The body of a cancellation by a filter. A mistake could cancel the wrong jobs, so it refuses what other routes only warn about.
  *
  * @param after empty for the first page
  */

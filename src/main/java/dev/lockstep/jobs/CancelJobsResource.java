@@ -26,7 +26,7 @@ import org.jspecify.annotations.NullMarked;
 @RequiredLevel(AccessLevel.ADMIN)
 public class CancelJobsResource {
     @Inject
-    private CancelledPages pages;
+    private BulkCancellation cancellation;
     @Inject
     private CurrentCaller caller;
 
@@ -34,7 +34,7 @@ public class CancelJobsResource {
     @Audited
     @Destructive
     @QueueFrom(Source.PATH)
-    public CancelledPages.Page cancel(@Encoded @PathParam("queue") String queue, byte[] body) {
-        return pages.cancel(caller.get().tenant(), Names.ofSegment(queue), CancelJobsRequest.parse(body), caller.mayReadPayloads());
+    public BulkCancellation.Page cancel(@Encoded @PathParam("queue") String queue, byte[] body) {
+        return cancellation.cancel(caller.get().tenant(), Names.ofSegment(queue), CancelJobsRequest.parse(body), caller.mayReadPayloads());
     }
 }

@@ -86,7 +86,7 @@ record JobDecision(Job job, List<DeliveryStatus> deliveries, List<GroupStanding>
             && (removal instanceof Removal.Abort || !isAwaited());
     }
 
-    /** Whether some group is not done with it. */
+    /** Whether some consumer group has not finished the job. */
     boolean isAwaited() {
         return deliveries.stream().anyMatch(one -> isAwaited(one));
     }

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Keeps all consumers from the stored messages of jobs until the transaction ends. */
+/** Locks the stored messages of jobs against all consumers until the transaction ends. */
 @NullMarked
 @ApplicationScoped
 public class JobLockRepository extends PipelineRepository {
@@ -61,21 +61,21 @@ public class JobLockRepository extends PipelineRepository {
     /**
      * What was locked.
      *
-     * @param unsafe the partitions on which a group has just made its first pop, or a handler has rolled back and not yet recorded its
+     * @param unprotected the partitions on which a group has just made its first pop, or a handler has rolled back and not yet recorded its
      *     failure
      */
-    record Locks(List<CursorRow> cursors, List<Open> open, Set<Long> unsafe) {
+    record Locks(List<CursorRow> cursors, List<Open> open, Set<Long> unprotected) {
         /** False if a consumer may have one of the messages in a way that these locks do not show or stop. */
         boolean protect(Set<MessageKey> messages) {
-            return messages.stream().noneMatch(message -> unsafe.contains(message.partitionId()))
-                && among(messages).allMatch(Open::isLocked);
+            return messages.stream().noneMatch(message -> unprotected.contains(message.partitionId()))
+                && openAmong(messages).allMatch(Open::isLocked);
         }
 
         List<Closed> openRowsOf(Set<MessageKey> messages) {
-            return among(messages).map(Open::row).toList();
+            return openAmong(messages).map(Open::row).toList();
         }
 
-        private Stream<Open> among(Set<MessageKey> messages) {
+        private Stream<Open> openAmong(Set<MessageKey> messages) {
             return open.stream().filter(one -> messages.contains(one.message()));
         }
     }
@@ -84,7 +84,7 @@ public class JobLockRepository extends PipelineRepository {
     }
 
     /**
-     * Locks what the jobs need. For a delayed one, that is only its partition.
+     * Locks the cursors, open messages and partitions of the jobs. A delayed job needs only its partition.
      *
      * @throws JobHeldException if the removal limits the wait, and a lock does not come in time
      */
@@ -131,9 +131,9 @@ public class JobLockRepository extends PipelineRepository {
         Pipeline pipeline = new Pipeline();
         if (removal instanceof Removal.Abort abort) {
             pipeline.waitAtMost(abort.lockTimeout());
-        } else if (removal instanceof Removal.Brief brief) {
-            pipeline.waitAtMost(awaited == Holder.CONSUMER ? brief.lockTimeout()
-                : Collections.min(List.of(brief.lockTimeout(), Removal.Brief.FOR_PRODUCERS)));
+        } else if (removal instanceof Removal.Bulk bulk) {
+            pipeline.waitAtMost(awaited == Holder.CONSUMER ? bulk.lockTimeout()
+                : Collections.min(List.of(bulk.lockTimeout(), Removal.Bulk.MAX_PARTITION_WAIT)));
         }
         return pipeline;
     }

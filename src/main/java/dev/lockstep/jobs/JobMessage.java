@@ -56,7 +56,7 @@ record JobMessage(long offset, UUID id, @Nullable UUID origin, boolean isCopy, b
     }
 
     /**
-     * The job that has a certain message. A copy of which nothing was recorded continues the push before it.
+     * Returns the messages of the job that a message belongs to. A replay of unknown origin belongs to the last push before it.
      *
      * @param named all messages with one name, oldest first
      */

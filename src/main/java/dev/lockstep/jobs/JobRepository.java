@@ -88,7 +88,7 @@ public class JobRepository extends PipelineRepository {
                            offset 0) d on true
         order by j.message_offset, d.consumer_group""";
 
-    /** The same rows for all jobs with some names. */
+    /** Like {@link #FIND}, for all jobs with the given transactionIds. */
     private static final String FIND_ALL = """
         select p.queue_id, p.partition, p.is_in_order, p.sought, n.*, x.is_copy, n.due_at <= statement_timestamp() as is_due,
             case when x.is_copy then c.job_id else n.message_id end as origin, d.consumer_group, d.transaction_id, d.message_created_at,
@@ -168,7 +168,7 @@ public class JobRepository extends PipelineRepository {
         return job instanceof Job.Appended at ? at.with(JobMessage.ofNewestJob(List.copyOf(messages.values()))) : job;
     }
 
-    /** For each message the job that it belongs to, also if it has been appended since it was found. */
+    /** Returns the job of each match, also if a delayed message has been appended since the match was found. */
     List<Job> find(List<Match> matches) {
         List<Name> names = matches.stream().map(match -> new Name(match.partitionId(), match.transactionId())).distinct().toList();
         Map<Name, Map<Long, JobMessage>> named = new HashMap<>();

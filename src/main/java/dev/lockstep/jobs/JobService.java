@@ -57,7 +57,7 @@ public class JobService {
     private AfterCommit afterCommit;
 
     /** The counts of a dry run, and the matches that it would cancel. */
-    public record Forecast(Tally tally, Set<Match> cancelled) {
+    public record DryRun(Tally tally, Set<Match> cancelled) {
     }
 
     public JobView status(JobName name) {
@@ -109,18 +109,18 @@ public class JobService {
         return Tally.of(decided, removal);
     }
 
-    /** Returns what {@link #cancel(UUID, String, List, Removal)} would. */
-    public Forecast count(List<Match> matches) {
+    /** Counts what {@link #cancel(UUID, String, List, Removal)} would do, and changes nothing. */
+    public DryRun dryRun(List<Match> matches) {
         Removal removal = new Removal.Cancel();
         List<JobDecision> decisions = read(() -> jobs.find(matches));
-        return new Forecast(Tally.of(decisions, removal), IntStream.range(0, matches.size())
+        return new DryRun(Tally.of(decisions, removal), IntStream.range(0, matches.size())
             .filter(i -> decisions.get(i).outcome(removal) == Cancellation.CANCELLED).mapToObj(matches::get).collect(Collectors.toSet()));
     }
 
     /** Locks the jobs, finds them again, and cancels those that allow it. */
     private List<JobDecision> cancel(UUID tenant, String queue, List<Job> seen, Supplier<List<Job>> finder, Removal removal) {
         Locks locks = locking.lock(seen, removal);
-        // only stored jobs are found again after their standings
+        // confirm looks only stored jobs up again, so any others are read anew
         boolean areStored = seen.stream().allMatch(job -> job instanceof Job.Appended at && !at.stored().isEmpty());
         List<JobDecision> decisions = areStored ? confirm(decide(seen), finder) : read(finder);
         List<JobDecision> cancelled = decisions.stream().filter(one -> one.outcome(removal) == Cancellation.CANCELLED).toList();
@@ -133,7 +133,7 @@ public class JobService {
             olderNodes.requireNone(OlderFormat.SIX, "the cancellation of a job that is not delayed");
         }
         Pipeline writing = new Pipeline();
-        free(writing, locks.cursors(), cancelled, messages);
+        updateCursors(writing, locks.cursors(), cancelled, messages);
         OpenMessageWriteRepository.close(writing, locks.openRowsOf(messages));
         CancellationRepository.cancel(writing, messages);
         for (JobDecision decision : cancelled) {
@@ -148,7 +148,7 @@ public class JobService {
         return decisions;
     }
 
-    /** A place under a group's limits is freed only by an event that names the group. */
+    /** Only an event that names the group releases the job's share of that group's concurrency limits. */
     private static Stream<PartitionsReady> events(UUID tenant, String queue, JobDecision cancelled) {
         if (!(cancelled.job() instanceof Job.Appended job)) {
             return Stream.empty();
@@ -158,7 +158,7 @@ public class JobService {
             cancelled.running().stream().map(one -> new PartitionsReady(tenant, queue, job.queueId(), one.consumerGroup(), partition)));
     }
 
-    private static void free(Pipeline writing, List<CursorRow> cursors, List<JobDecision> cancelled, Set<MessageKey> messages) {
+    private static void updateCursors(Pipeline writing, List<CursorRow> cursors, List<JobDecision> cancelled, Set<MessageKey> messages) {
         Map<CursorKey, List<DeliveryStatus>> ofCursor = cancelled.stream().flatMap(decision -> decision.deliveries().stream())
             .collect(Collectors.groupingBy(one -> new CursorKey(Long.parseLong(one.partitionId()), one.consumerGroup())));
         List<Move> moves = new ArrayList<>();
@@ -171,7 +171,7 @@ public class JobService {
             List<Long> causes = deliveries.stream().filter(one -> JobDecision.change(one, state) == change).map(DeliveryStatus::offset)
                 .toList();
             switch (change) {
-                case PASS -> moves.add(Move.to(key, endOfRun(key.partitionId(), causes.get(0), messages), 0));
+                case PASS -> moves.add(Move.to(key, lastConsecutiveOffset(key.partitionId(), causes.get(0), messages), 0));
                 case FORGIVE -> moves.add(Move.to(key, state.committed(), 0));
                 case END_LEASE ->
                     CursorWriteRepository.settle(writing, Map.of(key, state.released(state.committed(), state.retriesUsed())));
@@ -182,8 +182,8 @@ public class JobService {
         CursorWriteRepository.move(writing, moves);
     }
 
-    /** The last of the messages that follow each other from an offset on. */
-    private static long endOfRun(long partitionId, long first, Set<MessageKey> messages) {
+    /** The last offset of the unbroken sequence of messages that begins at {@code first}. */
+    private static long lastConsecutiveOffset(long partitionId, long first, Set<MessageKey> messages) {
         long last = first;
         while (messages.contains(new MessageKey(partitionId, last + 1))) {
             last++;
@@ -195,7 +195,7 @@ public class JobService {
         return confirm(decide(finder.get()), finder);
     }
 
-    /** The standings have a snapshot of their own, so they count only if the jobs are the same before and after it. */
+    /** The delivery statuses are read in another snapshot, so they are valid only if the jobs are the same before and after it. */
     private List<JobDecision> confirm(List<JobDecision> first, Supplier<List<Job>> finder) {
         List<JobDecision> decisions = first;
         while (true) {

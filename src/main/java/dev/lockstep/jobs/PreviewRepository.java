@@ -2,7 +2,7 @@ package dev.lockstep.jobs;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonRawValue;
-import dev.lockstep.jobs.WalkRepository.Matches;
+import dev.lockstep.jobs.WalkRepository.Matched;
 import dev.lockstep.jobs.WalkRepository.Search;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.security.PayloadCipher;
@@ -38,12 +38,12 @@ public class PreviewRepository extends PipelineRepository {
         }
     }
 
-    PreviewedJob read(Search search, Matches found, boolean withPayload) {
+    PreviewedJob read(Search search, Matched found, boolean withPayload) {
         Optional<String> payload = withPayload ? payload(search, found) : Optional.empty();
         return new PreviewedJob(found.match().transactionId(), found.partition(), payload.orElse(null));
     }
 
-    private Optional<String> payload(Search search, Matches found) {
+    private Optional<String> payload(Search search, Matched found) {
         Match match = found.match();
         PayloadCipher.Place place = new PayloadCipher.Place(search.tenant(), search.queue(), found.partition(), match.messageId());
         boolean isDelayed = found.offset() < 0;

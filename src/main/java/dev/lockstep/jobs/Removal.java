@@ -12,15 +12,15 @@ public sealed interface Removal {
     record Cancel() implements Removal {
     }
 
-    /** Leaves a leased job alone too, but holds the locks of many jobs, and so waits for each lock only so long. */
-    record Brief(Duration lockTimeout) implements Removal {
-        /** Pops wait while a cancellation waits for a partition. */
-        static final Duration FOR_PRODUCERS = Duration.ofMillis(250);
-        static final Brief AMONG_PARTITIONS = new Brief(Duration.ofMillis(50));
+    /** Cancels many jobs at once, and also leaves leased ones alone. It holds many locks, so it limits the wait for each further one. */
+    record Bulk(Duration lockTimeout) implements Removal {
+        /** The limit for the lock of a partition. Pops are blocked while a cancellation waits for that. */
+        static final Duration MAX_PARTITION_WAIT = Duration.ofMillis(250);
+        static final Bulk FIRST_ATTEMPT = new Bulk(Duration.ofMillis(50));
 
         /** Waits until a deadline, by {@link System#nanoTime}. */
-        static Brief until(long deadline) {
-            return new Brief(new Abort(deadline).lockTimeout());
+        static Bulk until(long deadline) {
+            return new Bulk(new Abort(deadline).lockTimeout());
         }
     }
 

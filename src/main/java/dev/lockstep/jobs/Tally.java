@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** What has become of the jobs that a filter has matched, and how many payloads it could not read. */
+/** Counts the outcomes of the jobs that a filter has matched, and the payloads that could not be decrypted. */
 @NullMarked
 public record Tally(int cancelled, int running, int finished, int unreadable) {
     static final Tally NONE = new Tally(0, 0, 0, 0);

@@ -12,16 +12,18 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * How far a walk through a queue has come. It takes the partitions by name. In each, it reads the delayed messages from the latest to the
- * earliest, and only then notes the end of the log. So the log has every message that has become due before the walk saw it.
+ * How far the scan of a queue has come. It visits the partitions in the order of their names. In each, it reads the delayed messages from
+ * the latest to the earliest, and only then notes the end of the log. So the log has every message that has become due before the scan
+ * reached it.
  *
  * @param queue the public id
- * @param newestPartition the highest id when the walk began; it leaves later partitions out
+ * @param newestPartition the highest partition id when the scan began; partitions created later are skipped
  * @param delayed the last delayed message that was read
- * @param offset the next one to read, up to {@code end}
+ * @param offset the next offset of the log to read, up to {@code end}
  */
 @NullMarked
 record WalkPosition(UUID queue, long newestPartition, String partition, Stage stage, DelayedKey delayed, long offset, long end) {
@@ -30,13 +32,23 @@ record WalkPosition(UUID queue, long newestPartition, String partition, Stage st
     private static final Pattern TEXT =
         Pattern.compile(String.join("/", ID, NUMBER, "(DELAYED|LOG|BEHIND)", NUMBER, ID, NUMBER, NUMBER, "(.*)"), Pattern.DOTALL);
 
-    /** What comes next. */
+    /** What the scan reads next. */
     enum Stage {
-        DELAYED,
-        LOG,
-        /** The next partition. */
-        BEHIND,
-        END
+        DELAYED("DELAYED"),
+        LOG("LOG"),
+        NEXT_PARTITION("BEHIND"),
+        END("END");
+
+        /** Its name in a position's text. Clients and nodes of other releases read that, so it must not change. */
+        private final String token;
+
+        Stage(String token) {
+            this.token = token;
+        }
+
+        private static Stage ofToken(String token) {
+            return Stream.of(values()).filter(stage -> stage.token.equals(token)).findFirst().orElseThrow();
+        }
     }
 
     /** The order in which delayed messages are appended. */
@@ -45,7 +57,7 @@ record WalkPosition(UUID queue, long newestPartition, String partition, Stage st
     }
 
     static WalkPosition start(UUID queue, long newestPartition) {
-        return new WalkPosition(queue, newestPartition, "", Stage.BEHIND, DelayedKey.AFTER_ALL, 0, 0);
+        return new WalkPosition(queue, newestPartition, "", Stage.NEXT_PARTITION, DelayedKey.AFTER_ALL, 0, 0);
     }
 
     /**
@@ -59,7 +71,7 @@ record WalkPosition(UUID queue, long newestPartition, String partition, Stage st
             throw new Refusal(ErrorCode.BAD_REQUEST, "after must be the next of an earlier page of this queue");
         }
         Instant dueAt = Instant.EPOCH.plus(Long.parseLong(parts.group(4)), ChronoUnit.MICROS);
-        return new WalkPosition(queue, Long.parseLong(parts.group(2)), parts.group(8), Stage.valueOf(parts.group(3)),
+        return new WalkPosition(queue, Long.parseLong(parts.group(2)), parts.group(8), Stage.ofToken(parts.group(3)),
             new DelayedKey(dueAt, UUID.fromString(parts.group(5))), Long.parseLong(parts.group(6)), Long.parseLong(parts.group(7)));
     }
 
@@ -73,25 +85,24 @@ record WalkPosition(UUID queue, long newestPartition, String partition, Stage st
 
     String text() {
         long micros = TimeUnit.MICROSECONDS.convert(Duration.between(Instant.EPOCH, delayed.dueAt()));
-        String plain = queue + "/" + newestPartition + "/" + stage + "/" + micros + "/" + delayed.messageId() + "/" + offset + "/" + end
-            + "/" + partition;
+        String plain = queue + "/" + newestPartition + "/" + stage.token + "/" + micros + "/" + delayed.messageId() + "/" + offset
+            + "/" + end + "/" + partition;
         return Base64.getUrlEncoder().withoutPadding().encodeToString(plain.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** At the start of a partition. */
-    WalkPosition in(String name) {
+    WalkPosition atStartOf(String name) {
         return new WalkPosition(queue, newestPartition, name, Stage.DELAYED, DelayedKey.AFTER_ALL, 0, 0);
     }
 
-    WalkPosition before(DelayedKey last) {
+    WalkPosition afterDelayed(DelayedKey last) {
         return new WalkPosition(queue, newestPartition, partition, Stage.DELAYED, last, 0, 0);
     }
 
     WalkPosition inLog(long first, long until) {
-        return new WalkPosition(queue, newestPartition, partition, first < until ? Stage.LOG : Stage.BEHIND, delayed, first, until);
+        return new WalkPosition(queue, newestPartition, partition, first < until ? Stage.LOG : Stage.NEXT_PARTITION, delayed, first, until);
     }
 
-    WalkPosition at(Stage next) {
+    WalkPosition withStage(Stage next) {
         return new WalkPosition(queue, newestPartition, partition, next, delayed, offset, end);
     }
 }

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
-/** Applies a filter to the messages of a queue that some group is not done with. Locks nothing, and reads two megabytes at a time. */
+/** Scans the messages of a queue that some group has not finished, and applies a filter. Takes no locks, and reads 2 MB at a time. */
 @NullMarked
 @ApplicationScoped
 public class WalkRepository extends PipelineRepository {
@@ -33,7 +33,7 @@ public class WalkRepository extends PipelineRepository {
             coalesce((select id from lockstep.partition order by id desc limit 1), 0) as newest_partition
         from lockstep.queue q where q.tenant = ? and q.name = ?""";
 
-    /** The groups of the partition {@code p}. Each has never got the messages before {@code began}. */
+    /** The consumer groups of the partition {@code p}. {@code began} is the first offset that a group has been able to receive. */
     private static final String READERS = Sql.of("""
         (select r.name, c.partition_id, c.consumer_group, c.committed, c.scanned, c.marks, n.after_mark,
              case when c.committed is null then n.after_mark else least(c.seek_offset, coalesce(c.start_offset, 0)) end as began
@@ -59,15 +59,16 @@ public class WalkRepository extends PipelineRepository {
         .with("readers", READERS)
         .text();
 
-    private static final String PLACE = Sql.of("""
+    private static final String CURRENT_PARTITION = Sql.of("""
         (select p.* from (select ?::bigint as queue_id, ?::text as name) w cross join lateral ${partition} p where p.id <= ?)""")
         .with("partition", Newest.of("lockstep.partition", "queue_id, name", "w.queue_id, w.name"))
         .text();
 
-    private static final String END_OF_LOG = Sql.of("select p.next_offset from ${partition} p").with("partition", PLACE).text();
+    private static final String END_OF_LOG =
+        Sql.of("select p.next_offset from ${partition} p").with("partition", CURRENT_PARTITION).text();
 
-    /** Ends the rows where their bytes fill a page. */
-    private static final Sql MEASURED = Sql.of("""
+    /** Returns the first of some rows, until their bytes fill a page. */
+    private static final Sql LIMITED_BY_BYTES = Sql.of("""
         select *
         from (select m.*, sum(coalesce(octet_length(m.payload), 0) + coalesce(octet_length(m.headers), 0)
                   + coalesce(octet_length(m.transaction_id), 0)) over (order by ${order} rows between unbounded preceding and 1 preceding)
@@ -84,13 +85,14 @@ public class WalkRepository extends PipelineRepository {
         cross join lateral (select * from lockstep.delayed_message d
                             where d.partition_id = p.id and (d.due_at, d.message_id) < (a.due_at, a.message_id)
                             order by d.due_at desc, d.message_id desc limit a.most) d""")
-        .with("partition", PLACE)
+        .with("partition", CURRENT_PARTITION)
         .text();
-    private static final String DELAYED = MEASURED.with("rows", DELAYED_ROWS).with("order", "due_at desc, message_id desc").text();
+    private static final String DELAYED = LIMITED_BY_BYTES.with("rows", DELAYED_ROWS).with("order", "due_at desc, message_id desc").text();
 
     /**
-     * The next offsets before the start of all groups, behind the slowest one, open, or overtaken. A row has no message if that is
-     * cancelled, or if all groups have settled it. One old retry therefore does not make the walk read what has finished since.
+     * The next offsets that may be unfinished: those before the start of every group, after the slowest group's position, still open, or
+     * overtaken by a higher priority. A row has no message if that is cancelled, or if all groups have settled it. So one old retry does
+     * not make the scan read everything that has finished since.
      */
     private static final String LOG_ROWS = Sql.of("""
         select a.id as partition_id, k.message_offset, null::timestamptz as due_at, m.message_id,
@@ -134,45 +136,45 @@ public class WalkRepository extends PipelineRepository {
             select c.* from a p cross join lateral ${readers} c
         )
         ${page}""")
-        .with("partition", PLACE)
+        .with("partition", CURRENT_PARTITION)
         .with("readers", READERS)
-        .with("page", MEASURED.with("rows", LOG_ROWS).with("order", "message_offset").text())
+        .with("page", LIMITED_BY_BYTES.with("rows", LOG_ROWS).with("order", "message_offset").text())
         .text();
 
     /** A queue, and the filter for its messages. */
     record Search(UUID tenant, String queue, long queueId, MessageFilter filter) {
     }
 
-    /** @param groups how many are registered */
+    /** @param groups the number of registered consumer groups */
     record FoundQueue(long id, UUID publicId, long groups, long newestPartition) {
     }
 
-    /** @param isAwaited false if all groups are done with its log */
-    record Partition(long id, String name, long end, boolean hasDelayed, boolean isAwaited) {
+    /** @param hasUnfinished false if all groups are done with its log */
+    record Partition(long id, String name, long end, boolean hasDelayed, boolean hasUnfinished) {
     }
 
-    /** What the filter says of a message. */
+    /** The result of applying the filter to a message. */
     sealed interface Verdict {
     }
 
     /** @param offset negative while the message is delayed */
-    record Matches(Match match, String partition, long offset, boolean isCopy) implements Verdict {
+    record Matched(Match match, String partition, long offset, boolean isCopy) implements Verdict {
     }
 
     /** The verdict depends on a payload that cannot be decrypted. */
     record Unreadable() implements Verdict {
     }
 
-    record Other() implements Verdict {
+    record NotMatched() implements Verdict {
     }
 
     /**
-     * A message that was looked at.
+     * A message that the scan has read.
      *
-     * @param next the position behind it
-     * @param isLast whether the delayed messages, or the log, have no more
+     * @param next the position after it
+     * @param isLast whether it is the last delayed message, or the last of the log
      */
-    record Seen(Verdict verdict, WalkPosition next, boolean isLast, Optional<UUID> messageId) {
+    record Scanned(Verdict verdict, WalkPosition next, boolean isLast, Optional<UUID> messageId) {
     }
 
     @Inject
@@ -184,9 +186,9 @@ public class WalkRepository extends PipelineRepository {
     }
 
     /** The next partitions by name. */
-    List<Partition> partitions(Search search, String after, long most) {
+    List<Partition> partitions(Search search, String after, long limit) {
         return select(PARTITIONS, row -> new Partition(row.getLong("id"), row.getString("name"), row.getLong("next_offset"),
-            row.getBoolean("has_delayed"), row.getBoolean("is_awaited")), search.queueId(), after, most).list();
+            row.getBoolean("has_delayed"), row.getBoolean("is_awaited")), search.queueId(), after, limit).list();
     }
 
     /** Zero if the partition is gone. */
@@ -196,26 +198,26 @@ public class WalkRepository extends PipelineRepository {
     }
 
     /** The next delayed messages. */
-    List<Seen> delayed(Search search, WalkPosition at, long most) {
-        Rows<Seen> rows = select(DELAYED, row -> seen(row, search, most,
-                at.before(new DelayedKey(Columns.instant(row, "due_at"), Columns.uuid(row, "message_id")))), at.delayed().dueAt(),
-            at.delayed().messageId(), most, search.filter().readsPayload(), search.queueId(), at.partition(), at.newestPartition());
+    List<Scanned> delayed(Search search, WalkPosition at, long limit) {
+        Rows<Scanned> rows = select(DELAYED, row -> scanned(row, search, limit,
+                at.afterDelayed(new DelayedKey(Columns.instant(row, "due_at"), Columns.uuid(row, "message_id")))), at.delayed().dueAt(),
+            at.delayed().messageId(), limit, search.filter().readsPayload(), search.queueId(), at.partition(), at.newestPartition());
         return rows.list();
     }
 
     /** The next messages of the log. */
-    List<Seen> log(Search search, WalkPosition at, long most) {
-        return select(LOG, row -> seen(row, search, most, at.inLog(row.getLong("message_offset") + 1, at.end())), at.offset(), at.end(),
-            most, search.filter().readsPayload(), search.queueId(), at.partition(), at.newestPartition()).list();
+    List<Scanned> log(Search search, WalkPosition at, long limit) {
+        return select(LOG, row -> scanned(row, search, limit, at.inLog(row.getLong("message_offset") + 1, at.end())), at.offset(), at.end(),
+            limit, search.filter().readsPayload(), search.queueId(), at.partition(), at.newestPartition()).list();
     }
 
-    private Seen seen(ResultSet row, Search search, long most, WalkPosition next) throws SQLException {
+    private Scanned scanned(ResultSet row, Search search, long limit, WalkPosition next) throws SQLException {
         Optional<UUID> id = Optional.ofNullable(Columns.uuid(row, "message_id"));
-        return new Seen(id.isPresent() ? judge(row, search, next.partition(), id.get()) : new Other(), next,
-            row.getRow() == row.getLong("found") && row.getRow() < most, id);
+        return new Scanned(id.isPresent() ? evaluate(row, search, next.partition(), id.get()) : new NotMatched(), next,
+            row.getRow() == row.getLong("found") && row.getRow() < limit, id);
     }
 
-    private Verdict judge(ResultSet row, Search search, String partition, UUID id) throws SQLException {
+    private Verdict evaluate(ResultSet row, Search search, String partition, UUID id) throws SQLException {
         String stored = row.getString("payload");
         String payload = stored == null || !row.getBoolean("encrypted") ? stored
             : cipher.decrypt(stored, new PayloadCipher.Place(search.tenant(), search.queue(), partition, id))
@@ -224,10 +226,10 @@ public class WalkRepository extends PipelineRepository {
         // without a payload, a filter takes its conditions on data for true
         if (!search.filter().matches(new MessageFilter.Subject(search.queue(), partition, transactionId,
                 MessageHeaders.ofText(row.getString("headers")), payload))) {
-            return new Other();
+            return new NotMatched();
         }
         return stored != null && payload == null ? new Unreadable()
-            : new Matches(new Match(row.getLong("partition_id"), transactionId, id), partition, row.getLong("message_offset"),
+            : new Matched(new Match(row.getLong("partition_id"), transactionId, id), partition, row.getLong("message_offset"),
                 row.getBoolean("is_copy"));
     }
 }

@@ -1,10 +1,11 @@
 package dev.lockstep.jobs;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.lockstep.jobs.MatchCollector.Limits;
 import dev.lockstep.jobs.PreviewRepository.PreviewedJob;
 import dev.lockstep.jobs.WalkPosition.Stage;
 import dev.lockstep.jobs.WalkRepository.FoundQueue;
-import dev.lockstep.jobs.WalkRepository.Matches;
+import dev.lockstep.jobs.WalkRepository.Matched;
 import dev.lockstep.jobs.WalkRepository.Search;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.Transactions;
@@ -23,12 +24,12 @@ import org.jspecify.annotations.Nullable;
 /** Cancels the jobs that match a filter, a page in each call. A page has several transactions, so it must not run inside one. */
 @NullMarked
 @ApplicationScoped
-public class CancelledPages {
-    /** No transaction begins later. */
+public class BulkCancellation {
+    /** A call begins no new transaction after this time. */
     private static final long PAGE_NANOS = TimeUnit.MILLISECONDS.toNanos(1500);
-    /** Pops and pushes wait for a transaction, which therefore has only so many jobs, and so many standings of their groups. */
-    private static final int JOBS_AT_ONCE = 100;
-    private static final int STANDINGS_AT_ONCE = 2000;
+    /** Pops and pushes wait for each transaction, so its size is limited: in jobs, and in statuses (jobs times consumer groups). */
+    private static final int MAX_JOBS_PER_TRANSACTION = 100;
+    private static final int MAX_STATUSES_PER_TRANSACTION = 2000;
     private static final int PREVIEWED_JOBS = 5;
 
     @Inject
@@ -68,70 +69,73 @@ public class CancelledPages {
             .orElseThrow(() -> new Refusal(ErrorCode.NOT_FOUND, "Queue not found"));
         WalkPosition start = request.after().map(text -> WalkPosition.of(text, found.publicId()))
             .orElseGet(() -> WalkPosition.start(found.publicId(), found.newestPartition()));
-        int atOnce = (int) Math.min(JOBS_AT_ONCE, 1 + STANDINGS_AT_ONCE / (1 + found.groups()));
-        return new Walk(new Search(tenant, queue, found.id(), request.where()), request, start, deadline, showsPayloads).run(atOnce);
+        int batchSize = (int) Math.min(MAX_JOBS_PER_TRANSACTION, 1 + MAX_STATUSES_PER_TRANSACTION / (1 + found.groups()));
+        Search search = new Search(tenant, queue, found.id(), request.where());
+        return new PageRequest(search, request, start, deadline, showsPayloads).run(batchSize);
     }
 
-    /** The work of one call. */
-    private final class Walk {
+    /** The state of one call. */
+    private final class PageRequest {
         private final Search search;
         private final CancelJobsRequest request;
         private final long deadline;
         private final boolean showsPayloads;
-        private final List<Matches> previewed = new ArrayList<>();
-        private WalkPosition at;
+        private final List<Matched> previewed = new ArrayList<>();
+        private WalkPosition position;
         private Tally tally = Tally.NONE;
-        /** After a held lock, it takes one partition at a time, so that the others do not wait with it. */
-        private boolean hasMetLock;
+        /** Once a lock has blocked it, a transaction covers only one partition, so that the others are not locked while it waits. */
+        private boolean wasBlocked;
 
-        Walk(Search search, CancelJobsRequest request, WalkPosition start, long deadline, boolean showsPayloads) {
+        PageRequest(Search search, CancelJobsRequest request, WalkPosition start, long deadline, boolean showsPayloads) {
             this.search = search;
             this.request = request;
             this.deadline = deadline;
             this.showsPayloads = showsPayloads;
-            this.at = start;
+            this.position = start;
         }
 
-        Page run(int atOnce) {
-            boolean goesOn;
+        Page run(int batchSize) {
+            boolean canContinue;
             do {
-                Stretch.Bounds bounds = new Stretch.Bounds(Math.min(atOnce, request.limit() - tally.cancelled()), deadline, hasMetLock);
-                goesOn = advance(transactions.prepare(() -> new Stretch(messages, jobs, search, request.dryRun(), at).walk(bounds)));
-            } while (goesOn && at.stage() != Stage.END && tally.cancelled() < request.limit() && System.nanoTime() - deadline < 0);
+                Limits limits = new Limits(Math.min(batchSize, request.limit() - tally.cancelled()), deadline, wasBlocked);
+                canContinue = advance(transactions.prepare(() ->
+                    new MatchCollector(messages, jobs, search, request.dryRun(), position).collect(limits)));
+            } while (canContinue && position.stage() != Stage.END && tally.cancelled() < request.limit()
+                && System.nanoTime() - deadline < 0);
             return new Page(tally.cancelled(), tally.running(), tally.finished(), tally.unreadable(), request.dryRun(),
-                at.stage() == Stage.END ? null : at.text(), request.dryRun() ? preview() : null);
+                position.stage() == Stage.END ? null : position.text(), request.dryRun() ? preview() : null);
         }
 
         private List<PreviewedJob> preview() {
             return transactions.prepare(() -> previewed.stream().map(found -> previews.read(search, found, showsPayloads)).toList());
         }
 
-        /** Returns false if a transaction has held the jobs for the rest of the page. The next page begins with them. */
-        private boolean advance(Stretch stretch) {
-            Optional<Tally> done = decide(stretch);
+        /** Returns false if another transaction kept the jobs locked until the deadline. The next page begins with them. */
+        private boolean advance(MatchCollector collected) {
+            Optional<Tally> done = cancelOrCount(collected);
             if (done.isPresent()) {
-                tally = tally.plus(done.get()).plus(new Tally(0, 0, 0, stretch.unreadable()));
-                at = stretch.end();
+                tally = tally.plus(done.get()).plus(new Tally(0, 0, 0, collected.unreadable()));
+                position = collected.end();
                 return true;
             }
-            boolean isFirstLock = !hasMetLock;
-            hasMetLock = true;
-            return isFirstLock;
+            boolean isFirstBlock = !wasBlocked;
+            wasBlocked = true;
+            return isFirstBlock;
         }
 
-        private Optional<Tally> decide(Stretch stretch) {
-            List<Match> matches = stretch.matches();
+        private Optional<Tally> cancelOrCount(MatchCollector collected) {
+            List<Match> matches = collected.matches();
             if (matches.isEmpty()) {
                 return Optional.of(Tally.NONE);
             }
             if (request.dryRun()) {
-                JobService.Forecast forecast = transactions.prepare(() -> service.count(matches));
-                previewed.addAll(stretch.found().stream().filter(found -> forecast.cancelled().contains(found.match()))
+                JobService.DryRun dryRun = transactions.prepare(() -> service.dryRun(matches));
+                previewed.addAll(collected.matchedMessages().stream().filter(found -> dryRun.cancelled().contains(found.match()))
                     .limit(PREVIEWED_JOBS - previewed.size()).toList());
-                return Optional.of(forecast.tally());
+                return Optional.of(dryRun.tally());
             }
-            return hasMetLock ? JobCalls.await(() -> tryToCancel(matches, Removal.Brief.until(deadline)), deadline)
-                : tryToCancel(matches, Removal.Brief.AMONG_PARTITIONS);
+            return wasBlocked ? JobCalls.await(() -> tryToCancel(matches, Removal.Bulk.until(deadline)), deadline)
+                : tryToCancel(matches, Removal.Bulk.FIRST_ATTEMPT);
         }
 
         private Optional<Tally> tryToCancel(List<Match> matches, Removal removal) {
