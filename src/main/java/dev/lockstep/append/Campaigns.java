@@ -19,185 +19,186 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a campaign, a long backlog of due messages of one queue, from delaying other queues.
+ * Keeps a campaign, a large backlog of due messages in one queue, from delaying other queues.
  *
- * <p>The oldest messages are handed out in slices. While a few queues dominate them, a second line takes turns with the first. Its search
- * leaves those queues out, and remembers how far it has looked. If another campaign dominates that line, it gets a third one, and so on.
- * Each line takes the messages of a queue from the oldest on, and only one line works at a time, so the order within a queue stays.
+ * <p>The first tier processes the oldest due messages, a slice of some batches at a time. While a few queues dominate them, it alternates
+ * with a second tier, whose search excludes those queues and resumes where it last stopped. If another campaign dominates the second tier,
+ * a third is added, and so on. Each tier takes a queue's messages oldest first, and only one tier works at a time, so each queue keeps its
+ * order.
  *
  * <p>Only the run of a job may call this class, except for {@link #lookBack}.
  *
- * @param <T> names a message, or those of a partition
+ * @param <T> identifies a due message, or those of a partition
  */
 @NullMarked
 public final class Campaigns<T> {
-    /** So many messages at the head of a line decide which queues dominate it. */
-    static final int HEAD = 500;
-    /** A queue dominates with one in so many of them. */
-    static final int SHARE = 10;
-    static final int MAX_LINES = 10;
-    /** A queue has a campaign if it dominates for so long. A shorter backlog is not worth a search. */
-    static final long BEGINS_AFTER = TimeUnit.MILLISECONDS.toNanos(200);
-    /** Campaigns may alternate at the head. */
-    static final long ENDS_AFTER = TimeUnit.SECONDS.toNanos(1);
-    /** A line rests this long after a search. If searches keep passing the campaign, it rests twice as long as one takes. */
-    static final long REST = TimeUnit.MILLISECONDS.toNanos(400);
+    /** The number of a tier's oldest messages that decide which queues dominate it. */
+    static final int HEAD_MESSAGES = 500;
+    /** A queue dominates if it has at least this fraction of them: one in ten. */
+    static final int DOMINANCE_DIVISOR = 10;
+    static final int MAX_TIERS = 10;
+    /** A queue has a campaign once it has dominated for this long. A shorter backlog is not worth an extra search. */
+    static final long CAMPAIGN_BEGINS_AFTER = TimeUnit.MILLISECONDS.toNanos(200);
+    /** A campaign ends when its queue has not dominated for this long. Several campaigns may alternate at the head. */
+    static final long CAMPAIGN_ENDS_AFTER = TimeUnit.SECONDS.toNanos(1);
+    /** The least pause between a tier's searches. If they are repeatedly slow, the pause is twice as long as a search. */
+    static final long SEARCH_PAUSE = TimeUnit.MILLISECONDS.toNanos(400);
     /** How long a slice should take. That depends on the size of its messages, and on whether they spread over lanes. */
-    static final long TURN = TimeUnit.MILLISECONDS.toNanos(150);
+    static final long TARGET_SLICE_TIME = TimeUnit.MILLISECONDS.toNanos(150);
 
-    /** Where the messages wait. */
+    /** The table of due timers or delayed messages. */
     public interface Backlog<T> {
-        /** Equal for the messages of one queue. */
+        /** A key that is equal for all messages of one queue. */
         Object queueOf(T due);
 
-        /** How many messages it stands for. */
+        /** The number of messages that this item represents. */
         int messagesOf(T due);
 
         /**
-         * Searches what is due, without the queues of the given messages.
+         * Searches for due messages, excluding the queues of the given ones.
          *
-         * @param from what was due earlier may be ignored
+         * @param from messages that were due earlier may be ignored
          */
-        Page<T> dueBeside(List<T> leftOut, Optional<Instant> from);
+        Page<T> dueBeside(List<T> excluded, Optional<Instant> from);
     }
 
     /**
      * The result of such a search.
      *
      * @param batches for one transaction each, the longest due first
-     * @param next where the next search begins: before what this one has found, which may turn out to be locked
+     * @param next where the next search begins: no later than these results, because they may be locked and have to be found again
      */
     public record Page<T>(List<List<T>> batches, Instant next) {
     }
 
-    /** From when to when a queue has dominated a line. */
+    /** The period in which a queue has dominated a tier. */
     private record Dominance<T>(T example, long since, long until) {
         boolean isCampaign() {
-            return until - since >= BEGINS_AFTER;
+            return until - since >= CAMPAIGN_BEGINS_AFTER;
         }
     }
 
     private final Backlog<T> backlog;
     private final LongSupplier nanos;
     private final AtomicLong lookBackMillis = new AtomicLong();
-    private Line first = new Line(1, Optional.empty());
+    private Tier first = new Tier(1, Optional.empty());
 
     public Campaigns(Backlog<T> backlog, LongSupplier nanos) {
         this.backlog = backlog;
         this.nanos = nanos;
     }
 
-    /** A message was committed so long after it was due, and searches may have passed its place. Any thread may call this. */
+    /** Moves the searches back, because a message was committed this long after it was due. Any thread may call this. */
     public void lookBack(Duration late) {
         lookBackMillis.accumulateAndGet(late.toMillis() + 1, Math::max);
     }
 
-    /** Forgets what the further lines have found, and how far they have looked. */
+    /** Discards all tiers but the first, with their results and positions, so that their searches start over. */
     public void searchAgain() {
-        first.behind = null;
+        first.nextTier = null;
     }
 
-    /** Forgets all campaigns. */
+    /** Discards all campaigns and tiers. */
     void end() {
-        first = new Line(1, Optional.empty());
+        first = new Tier(1, Optional.empty());
     }
 
     /**
-     * Hands out a page of the oldest messages, and those of other queues in between. Returns whether any work returned true.
+     * Passes a page of the oldest messages to {@code work}, interleaved with those of other queues. Returns whether any work returned true.
      *
-     * @param maxSlice the most batches that a line hands out in its turn
+     * @param maxSlice the most batches that a tier processes in one turn
      */
-    boolean handOut(List<List<T>> page, int maxSlice, Predicate<List<List<T>>> work, BooleanSupplier isOver) {
+    boolean process(List<List<T>> page, int maxSlice, Predicate<List<List<T>>> work, BooleanSupplier isOver) {
         first.batches = new ArrayDeque<>(page);
         if (first.head().isEmpty()) {
             end();
             return work.test(page);
         }
-        boolean wentOn = false;
+        boolean progressed = false;
         while (!first.batches.isEmpty() && !isOver.getAsBoolean()) {
-            wentOn |= first.takeTurn(List.of(), maxSlice, work, isOver);
+            progressed |= first.runTurn(List.of(), maxSlice, work, isOver);
         }
         first.batches.clear();
-        return wentOn;
+        return progressed;
     }
 
-    private final class Line {
+    private final class Tier {
         private final int number;
         private final Map<Object, Dominance<T>> dominant = new HashMap<>();
         private Deque<List<T>> batches = new ArrayDeque<>();
-        private int slice = 1;
+        private int sliceSize = 1;
         private Optional<Instant> from;
-        private @Nullable Long restsUntil;
+        private @Nullable Long nextSearchAt;
         private long lastSearchNanos;
-        private @Nullable Line behind;
+        private @Nullable Tier nextTier;
 
-        Line(int number, Optional<Instant> from) {
+        Tier(int number, Optional<Instant> from) {
             this.number = number;
             this.from = from;
         }
 
-        /** Hands out a slice, and lets the next line do the same. */
-        boolean takeTurn(List<T> leftOut, int maxSlice, Predicate<List<List<T>>> work, BooleanSupplier isOver) {
-            if (batches.isEmpty() && (restsUntil == null || nanos.getAsLong() - restsUntil >= 0)) {
-                search(leftOut);
+        /** Processes one slice, and then gives the next tier its turn if this one has a campaign. */
+        boolean runTurn(List<T> excluded, int maxSlice, Predicate<List<List<T>>> work, BooleanSupplier isOver) {
+            if (batches.isEmpty() && (nextSearchAt == null || nanos.getAsLong() - nextSearchAt >= 0)) {
+                search(excluded);
             }
             List<T> head = head();
             long start = nanos.getAsLong();
-            boolean wentOn = !batches.isEmpty() && handOutSlice(maxSlice, work);
-            if (head.isEmpty() || number == MAX_LINES || isOver.getAsBoolean()) {
-                return wentOn;
+            boolean progressed = !batches.isEmpty() && processSlice(maxSlice, work);
+            if (head.isEmpty() || number == MAX_TIERS || isOver.getAsBoolean()) {
+                return progressed;
             }
             List<T> campaigns = campaignsAt(head, start);
             if (campaigns.isEmpty()) {
-                return wentOn;
+                return progressed;
             }
-            Line next = behind == null ? new Line(number + 1, from) : behind;
-            behind = next;
-            boolean othersWentOn = next.takeTurn(Stream.concat(leftOut.stream(), campaigns.stream()).toList(), maxSlice, work, isOver);
-            return wentOn || othersWentOn;
+            Tier next = nextTier == null ? new Tier(number + 1, from) : nextTier;
+            nextTier = next;
+            boolean othersProgressed = next.runTurn(Stream.concat(excluded.stream(), campaigns.stream()).toList(), maxSlice, work, isOver);
+            return progressed || othersProgressed;
         }
 
-        private boolean handOutSlice(int maxSlice, Predicate<List<List<T>>> work) {
+        private boolean processSlice(int maxSlice, Predicate<List<List<T>>> work) {
             List<List<T>> taken = new ArrayList<>();
-            while (taken.size() < slice && !batches.isEmpty()) {
+            while (taken.size() < sliceSize && !batches.isEmpty()) {
                 taken.add(batches.remove());
             }
             long start = nanos.getAsLong();
-            boolean wentOn = work.test(taken);
-            long fitting = TURN * taken.size() / Math.max(1, nanos.getAsLong() - start);
-            slice = (int) Math.max(1, Math.min(fitting, maxSlice));
-            return wentOn;
+            boolean progressed = work.test(taken);
+            long batchesInTargetTime = TARGET_SLICE_TIME * taken.size() / Math.max(1, nanos.getAsLong() - start);
+            sliceSize = (int) Math.max(1, Math.min(batchesInTargetTime, maxSlice));
+            return progressed;
         }
 
-        private void search(List<T> leftOut) {
+        private void search(List<T> excluded) {
             long late = lookBackMillis.getAndSet(0);
-            for (Line line = first.behind; line != null; line = line.behind) {
-                line.from = line.from.map(reached -> reached.minusMillis(late));
+            for (Tier tier = first.nextTier; tier != null; tier = tier.nextTier) {
+                tier.from = tier.from.map(reached -> reached.minusMillis(late));
             }
             long start = nanos.getAsLong();
-            Page<T> page = backlog.dueBeside(leftOut, from);
+            Page<T> page = backlog.dueBeside(excluded, from);
             long end = nanos.getAsLong();
-            restsUntil = end + Math.max(REST, 2 * Math.min(lastSearchNanos, end - start));
+            nextSearchAt = end + Math.max(SEARCH_PAUSE, 2 * Math.min(lastSearchNanos, end - start));
             lastSearchNanos = end - start;
             batches = new ArrayDeque<>(page.batches());
             from = Optional.of(page.next());
         }
 
-        /** Empty if the line is too short to have one. */
+        /** The oldest items, with at least {@link #HEAD_MESSAGES} messages. Empty if the tier has fewer. */
         List<T> head() {
             List<T> head = new ArrayList<>();
             int messages = 0;
             for (List<T> batch : batches) {
                 head.addAll(batch);
                 messages += batch.stream().mapToInt(backlog::messagesOf).sum();
-                if (messages >= HEAD) {
+                if (messages >= HEAD_MESSAGES) {
                     return head;
                 }
             }
             return List.of();
         }
 
-        /** Notes the queues that dominate a head, and returns a message of each that has a campaign. */
+        /** Records the queues that dominate the head, and returns one item of each queue that has a campaign. */
         private List<T> campaignsAt(List<T> head, long since) {
             long now = nanos.getAsLong();
             Map<Object, Integer> counts = new HashMap<>();
@@ -209,14 +210,14 @@ public final class Campaigns<T> {
             }
             int all = counts.values().stream().mapToInt(Integer::intValue).sum();
             examples.forEach((queue, example) -> {
-                if (counts.getOrDefault(queue, 0) * SHARE >= all) {
+                if (counts.getOrDefault(queue, 0) * DOMINANCE_DIVISOR >= all) {
                     dominant.merge(queue, new Dominance<>(example, since, now), (old, any) -> new Dominance<>(example, old.since(), now));
                 }
             });
-            Predicate<Dominance<T>> hasEnded = one -> now - one.until() > ENDS_AFTER;
+            Predicate<Dominance<T>> hasEnded = one -> now - one.until() > CAMPAIGN_ENDS_AFTER;
             if (dominant.values().stream().anyMatch(hasEnded.and(Dominance::isCampaign))) {
-                // its searches have passed the messages of that queue
-                behind = null;
+                // the next tier's searches have skipped the messages of that queue, so it starts over
+                nextTier = null;
             }
             dominant.values().removeIf(hasEnded);
             return dominant.values().stream().filter(Dominance::isCampaign).map(Dominance::example).toList();

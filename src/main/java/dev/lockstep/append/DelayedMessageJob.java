@@ -37,10 +37,10 @@ import org.jspecify.annotations.Nullable;
 public class DelayedMessageJob implements ClockedJob, Polled, DueMessages.Source<Upcoming>, Campaigns.Backlog<Upcoming> {
     private static final long MAX_PAUSE_MILLIS = 60_000;
     private static final long RETRY_MILLIS = 2000;
-    /** Partitions that are read at once beside a campaign. */
-    private static final int MAX_FOUND_BESIDE = 10_000;
-    /** For the time that a statement takes. The event of a later commit says how late it is. */
-    private static final Duration MARGIN = Duration.ofMillis(100);
+    /** The limit of a search that excludes the queues with a campaign. */
+    private static final int MAX_PARTITIONS_PER_SEARCH = 10_000;
+    /** Searches overlap by the time that a statement may take. A slower commit reports its delay in its event. */
+    private static final Duration SEARCH_OVERLAP = Duration.ofMillis(100);
 
     @Inject
     private DelayedMessageService service;
@@ -124,11 +124,11 @@ public class DelayedMessageJob implements ClockedJob, Polled, DueMessages.Source
     }
 
     @Override
-    public Campaigns.Page<Upcoming> dueBeside(List<Upcoming> leftOut, Optional<Instant> from) {
+    public Campaigns.Page<Upcoming> dueBeside(List<Upcoming> excluded, Optional<Instant> from) {
         return transactions.call(() -> {
-            Instant settled = repository.now().minus(MARGIN);
-            List<Upcoming> due =
-                repository.dueBeside(from.orElse(Instant.EPOCH), leftOut.stream().map(Upcoming::queueId).toList(), MAX_FOUND_BESIDE);
+            Instant settled = repository.now().minus(SEARCH_OVERLAP);
+            List<Long> queueIds = excluded.stream().map(Upcoming::queueId).toList();
+            List<Upcoming> due = repository.dueExcluding(from.orElse(Instant.EPOCH), queueIds, MAX_PARTITIONS_PER_SEARCH);
             Instant next = due.stream().findFirst().map(Upcoming::dueAt).filter(settled::isAfter).orElse(settled);
             return new Campaigns.Page<>(divide(due), next);
         });
@@ -141,7 +141,7 @@ public class DelayedMessageJob implements ClockedJob, Polled, DueMessages.Source
             Deque<Upcoming> left = new ArrayDeque<>(ofTenant);
             while (!left.isEmpty()) {
                 int partitions = Math.min(left.size(), DelayedMessageRepository.MAX_MESSAGES);
-                int share = DelayedMessageRepository.shareOf(partitions);
+                int share = DelayedMessageRepository.messagesPerPartition(partitions);
                 List<Upcoming> batch = new ArrayList<>();
                 while (batch.size() < partitions) {
                     Upcoming one = left.remove();

@@ -71,22 +71,22 @@ public final class DueMessages {
         return appendPages(source, page -> appendInOrder(source, page, run, isOver), isOver);
     }
 
-    /** The same for a source that several threads may use, and whose queues take turns with campaigns. */
+    /** The same for a source that several threads may use. A campaign in one queue does not delay the others. */
     public static <T> boolean appendAll(Source<T> source, Run run, SideBySide<T> lanes, Campaigns<T> campaigns) {
         AtomicBoolean isOver = new AtomicBoolean();
         Predicate<List<List<T>>> work = slice -> lanes.run(slice, batches -> appendInOrder(source, batches, run, isOver));
         try {
-            return appendPages(source, page -> campaigns.handOut(page, lanes.batchesOfASlice(), work, isOver::get), isOver);
+            return appendPages(source, page -> campaigns.process(page, lanes.maxBatchesPerSlice(), work, isOver::get), isOver);
         } finally {
             campaigns.end();
         }
     }
 
-    /** Only a whole page without progress counts as locked: a slice of it may have been appended out of turn. */
+    /** Only a whole page without progress counts as locked. One slice may make none because another tier has appended it. */
     private static <T> boolean appendPages(Source<T> source, Predicate<List<List<T>>> append, AtomicBoolean isOver) {
         for (List<List<T>> due = source.due(); !due.isEmpty(); due = source.due()) {
-            boolean wentOn = append.test(due);
-            if (isOver.get() || !wentOn) {
+            boolean progressed = append.test(due);
+            if (isOver.get() || !progressed) {
                 return isOver.get();
             }
         }
@@ -94,15 +94,15 @@ public final class DueMessages {
     }
 
     private static <T> boolean appendInOrder(Source<T> source, List<List<T>> batches, Run run, AtomicBoolean isOver) {
-        boolean wentOn = false;
+        boolean progressed = false;
         for (List<T> batch : batches) {
             if (isOver.get() || !run.continues() || !source.isOn()) {
                 isOver.set(true);
                 break;
             }
-            wentOn |= append(source, batch, run, isOver);
+            progressed |= append(source, batch, run, isOver);
         }
-        return wentOn;
+        return progressed;
     }
 
     private static <T> boolean append(Source<T> source, List<T> batch, Run run, AtomicBoolean isOver) {
@@ -119,7 +119,7 @@ public final class DueMessages {
                 }
             } else {
                 source.setAside(batch, e, run);
-                // each further part may wait for a lock, too
+                // each remaining part could wait for a lock too, so check whether the run must end
                 isOver.compareAndSet(false, !run.continues());
             }
             return true;

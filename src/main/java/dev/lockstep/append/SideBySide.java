@@ -30,8 +30,8 @@ public final class SideBySide<T> {
         this.messages = messages;
     }
 
-    /** So many batches are well worth starting the lanes for. */
-    int batchesOfASlice() {
+    /** Enough batches to outweigh the cost of starting the parallel lanes. */
+    int maxBatchesPerSlice() {
         return 4 * lanes.most();
     }
 

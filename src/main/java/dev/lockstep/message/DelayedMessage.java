@@ -38,7 +38,7 @@ public class DelayedMessage {
     }
 
     /**
-     * CDI event: messages were pushed of which the first has this delay.
+     * CDI event: delayed messages were pushed, and the earliest has this delay.
      *
      * @param since when the delay began, by {@link System#nanoTime()}. The commit may come much later
      */

@@ -63,8 +63,8 @@ public class DelayedMessageRepository extends PipelineRepository {
         cross join lateral %s p
         cross join lateral (select * from lockstep.queue where id = p.queue_id offset 0) q
         order by f.due_at""".formatted(Newest.of("lockstep.partition", "id", "f.partition_id"));
-    /** A campaign in few partitions costs few lookups, because the messages are grouped first. Many are quicker in the index's order. */
-    private static final String BESIDE = """
+    /** Groups the messages first, so that a campaign in few partitions needs few lookups. Sorts by id, which is faster for many. */
+    private static final String DUE_EXCLUDING = """
         select p.id, p.queue_id, q.tenant, q.name as queue, p.name as partition, f.messages, f.due_at, 0 as millis
         from (select partition_id, min(due_at) as due_at, count(*) as messages
               from (select d.partition_id, d.due_at from lockstep.delayed_message d
@@ -154,8 +154,8 @@ public class DelayedMessageRepository extends PipelineRepository {
     }
 
     /** The partitions with messages that have become due since an instant, the longest due first, without those of some queues. */
-    public List<Upcoming> dueBeside(Instant from, List<Long> queueIds, int partitions) {
-        return select(BESIDE, DelayedMessageRepository::upcoming, from, SqlArray.bigints(queueIds), partitions).list();
+    public List<Upcoming> dueExcluding(Instant from, List<Long> queueIds, int partitions) {
+        return select(DUE_EXCLUDING, DelayedMessageRepository::upcoming, from, SqlArray.bigints(queueIds), partitions).list();
     }
 
     private static Upcoming upcoming(ResultSet row) throws SQLException {
@@ -164,8 +164,8 @@ public class DelayedMessageRepository extends PipelineRepository {
             row.getInt("messages"));
     }
 
-    /** How many messages a transaction takes from each of so many partitions. */
-    public static int shareOf(int partitions) {
+    /** How many messages a transaction takes from each partition, if it covers this many partitions. */
+    public static int messagesPerPartition(int partitions) {
         return 1 + MAX_MESSAGES / Math.max(1, partitions);
     }
 
@@ -175,7 +175,7 @@ public class DelayedMessageRepository extends PipelineRepository {
         locked.partitions().forEach((name, partition) -> names.put(partition.id(), name));
         return select(DUE, row -> new Due(row.getLong("partition_id"), Columns.instant(row, "due_at"),
             AttributesRepository.waiting(row, Objects.requireNonNull(names.get(row.getLong("partition_id"))), null)),
-            SqlArray.bigints(names.keySet()), shareOf(names.size()), MAX_BYTES).list();
+            SqlArray.bigints(names.keySet()), messagesPerPartition(names.size()), MAX_BYTES).list();
     }
 
     public void delete(Pipeline pipeline, List<Due> all) {

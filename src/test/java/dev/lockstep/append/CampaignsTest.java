@@ -142,11 +142,11 @@ class CampaignsTest implements DueMessages.Source<CampaignsTest.Row>, Campaigns.
 
     @Test
     void aQueueDominatesWithItsShareAndNotWithLess() {
-        add(10_000, i -> "queue-" + i % (Campaigns.SHARE + 1));
+        add(10_000, i -> "queue-" + i % (Campaigns.DOMINANCE_DIVISOR + 1));
         appendAll();
         assertEquals(List.of(), searches);
 
-        add(10_000, i -> "queue-" + i % Campaigns.SHARE);
+        add(10_000, i -> "queue-" + i % Campaigns.DOMINANCE_DIVISOR);
         appendAll();
         assertFalse(searches.isEmpty());
     }

@@ -2,7 +2,7 @@ package dev.lockstep.platform.job;
 
 import org.jspecify.annotations.NullMarked;
 
-/** Lends a thread to a {@link ClockedJob} when its pause ends. It may ring late, early or never. */
+/** Runs a {@link ClockedJob} on a thread of the server when its pause ends. It may fire late, early or never. */
 @NullMarked
 @FunctionalInterface
 interface Alarm {
