@@ -30,10 +30,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 @ApplicationScoped
 public class EncryptionJob implements PeriodicJob {
-    /** A dead letter is visible only when its transaction has committed. */
-    private static final Duration LATE_COMMITS = Duration.ofMinutes(1);
-    /** A queue is read anew this often, for rows that were held, have failed, or were written by a node with other keys. */
-    private static final Duration TRUSTED = Duration.ofHours(1);
+    /** Scans overlap by this time, because a dead letter becomes visible only when its transaction commits. */
+    private static final Duration COMMIT_DELAY = Duration.ofMinutes(1);
+    /** A queue is scanned again this often, for rows that were locked, have failed, or were written by a node with other keys. */
+    private static final Duration RESCAN_INTERVAL = Duration.ofHours(1);
 
     @Inject
     private EncryptionRepository deadLetters;
@@ -48,10 +48,10 @@ public class EncryptionJob implements PeriodicJob {
 
     private final Map<Long, Progress> progress = new ConcurrentHashMap<>();
 
-    /** The dead letters that failed before {@code upTo} were read after {@code since}, while the queue had this option. */
+    /** A scan that began at {@code since} has read the dead letters before {@code upTo}, with this encryption option of the queue. */
     private record Progress(boolean encrypts, Instant since, Instant upTo) {
-        boolean holdsFor(Queue queue) {
-            return encrypts == queue.encrypts() && since.plus(TRUSTED).isAfter(queue.now());
+        boolean isValidFor(Queue queue) {
+            return encrypts == queue.encrypts() && since.plus(RESCAN_INTERVAL).isAfter(queue.now());
         }
     }
 
@@ -75,28 +75,28 @@ public class EncryptionJob implements PeriodicJob {
         progress.keySet().retainAll(queues.stream().map(Queue::id).collect(Collectors.toSet()));
         for (Queue queue : queues) {
             Progress before = progress.get(queue.id());
-            if (before == null || !before.holdsFor(queue)) {
+            if (before == null || !before.isValidFor(queue)) {
                 before = new Progress(queue.encrypts(), queue.now(), Instant.EPOCH);
             }
             if (!queue.lastFailure().isBefore(before.upTo()) && encryptFrom(run, queue, before.upTo())) {
-                progress.put(queue.id(), new Progress(queue.encrypts(), before.since(), queue.now().minus(LATE_COMMITS)));
+                progress.put(queue.id(), new Progress(queue.encrypts(), before.since(), queue.now().minus(COMMIT_DELAY)));
             }
         }
     }
 
-    /** Returns whether it has got to the last dead letter that the queue had. */
+    /** Returns whether it has reached the last dead letter that the queue had when the run began. */
     private boolean encryptFrom(Run run, Queue queue, Instant from) {
         Place end = new Place(from, new UUID(0, 0));
-        while (mayGoOn(run)) {
+        while (mayContinue(run)) {
             Place after = end;
-            List<Found> page = transactions.call(() -> deadLetters.behind(queue, after));
-            Sized.parts(page.stream().filter(Found::isDue).map(Found::letter).toList()).forEach(part -> encrypt(run, part));
+            List<Found> page = transactions.call(() -> deadLetters.pageAfter(queue, after));
+            Sized.parts(page.stream().filter(Found::needsEncryption).map(Found::letter).toList()).forEach(part -> encrypt(run, part));
             if (page.size() < EncryptionRepository.PAGE) {
-                return mayGoOn(run);
+                return mayContinue(run);
             }
             end = page.get(page.size() - 1).letter().place();
             if (end.failedAt().isAfter(queue.lastFailure())) {
-                return mayGoOn(run);
+                return mayContinue(run);
             }
         }
         return false;
@@ -105,7 +105,7 @@ public class EncryptionJob implements PeriodicJob {
     /** In one transaction, or one by one if that fails, so that a bad row does not stop the others. */
     private void encrypt(Run run, List<UUID> ids) {
         try {
-            if (mayGoOn(run)) {
+            if (mayContinue(run)) {
                 transactions.call(() -> {
                     deadLetters.encrypt(ids);
                     return ids;
@@ -126,7 +126,7 @@ public class EncryptionJob implements PeriodicJob {
         ids.forEach(id -> encrypt(run, List.of(id)));
     }
 
-    private boolean mayGoOn(Run run) {
+    private boolean mayContinue(Run run) {
         return run.continues() && !plainDeadLetters.areNeeded();
     }
 }

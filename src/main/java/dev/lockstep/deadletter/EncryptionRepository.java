@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
-/** Finds the dead letters that should have the node's key and do not, and encrypts them with it. */
+/** Finds the dead letters that are not yet encrypted with the node's current key, and encrypts them with it. */
 @NullMarked
 @ApplicationScoped
 public class EncryptionRepository extends PipelineRepository {
@@ -37,8 +37,8 @@ public class EncryptionRepository extends PipelineRepository {
         cross join lateral (select failed_at from lockstep.dead_letter where queue_id = q.id order by failed_at desc, id desc limit 1) n
         where q.encryption_enabled or ?""";
 
-    /** Reads envelopes only if there are former keys. One without the id of its key may have any of them. */
-    private static final String BEHIND = """
+    /** Reads encrypted payloads only if there are former keys. A payload without a key id may have been encrypted with any key. */
+    private static final String PAGE_AFTER = """
         select failed_at, id, consumer_group, octet_length(payload) as bytes,
             case when not encrypted then ? when ? then coalesce(substring(payload from '%s') = any (?), true) else false end as is_due
         from (select * from lockstep.dead_letter where queue_id = ? and (failed_at, id) > (?, ?) order by failed_at, id limit %d) d
@@ -46,7 +46,7 @@ public class EncryptionRepository extends PipelineRepository {
 
     private static final String LOCK = "select id from lockstep.dead_letter where id = any (?) for update skip locked";
 
-    /** If the partition of a plain one is gone, any name does. */
+    /** The partition's name is part of the encryption. If a plain dead letter's partition is gone, any name will do. */
     private static final String PAYLOADS = """
         select d.id, d.payload, d.encrypted, d.message_id, q.tenant, q.name as queue,
             coalesce(d.partition_name, p.name, '') as partition_name
@@ -66,7 +66,7 @@ public class EncryptionRepository extends PipelineRepository {
     record Queue(long id, boolean encrypts, Instant lastFailure, Instant now) {
     }
 
-    record Found(Sized letter, boolean isDue) {
+    record Found(Sized letter, boolean needsEncryption) {
     }
 
     private record Row(UUID id, String payload, boolean isEncrypted, PayloadCipher.Place place) {
@@ -79,14 +79,14 @@ public class EncryptionRepository extends PipelineRepository {
     }
 
     /** The next page of a queue's dead letters, in the order of their failures. */
-    List<Found> behind(Queue queue, Place after) {
+    List<Found> pageAfter(Queue queue, Place after) {
         List<String> formerKeys = cipher.keyIds().stream().skip(1).toList();
-        return select(BEHIND, row -> new Found(new Sized(new Place(Columns.instant(row, "failed_at"), Columns.uuid(row, "id")),
+        return select(PAGE_AFTER, row -> new Found(new Sized(new Place(Columns.instant(row, "failed_at"), Columns.uuid(row, "id")),
                 row.getString("consumer_group"), row.getLong("bytes")), row.getBoolean("is_due")),
             queue.encrypts(), !formerKeys.isEmpty(), SqlArray.texts(formerKeys), queue.id(), after.failedAt(), after.id()).list();
     }
 
-    /** Leaves out those that another transaction holds, and those that no key opens. The thread must release its memory. */
+    /** Skips rows that are locked, or that no key decrypts. The caller must then release the thread's {@code CallMemory}. */
     void encrypt(List<UUID> ids) {
         List<UUID> locked = select(LOCK, row -> Columns.uuid(row, "id"), SqlArray.uuids(ids)).list();
         List<Row> rows = PayloadRows.read(this, new Pipeline(), PAYLOADS, "octet_length(payload)", row -> new Row(Columns.uuid(row, "id"),
@@ -95,7 +95,7 @@ public class EncryptionRepository extends PipelineRepository {
             .ifPresent(envelope -> DeadLetterWriteRepository.setEnvelope(pipeline, row.id(), envelope, row.place().partition()))));
     }
 
-    /** A node of format 10 that lacked the key has stored the envelope as if it were the payload. */
+    /** A node of format 10 that lacked the key has stored the encrypted envelope as a plain payload. */
     private Optional<String> envelope(Row row) {
         if (!row.isEncrypted() && !cipher.isEnvelope(row.payload(), row.place())) {
             return cipher.encrypt(row.payload().getBytes(StandardCharsets.UTF_8), row.place());

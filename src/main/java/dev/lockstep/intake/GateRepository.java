@@ -22,8 +22,8 @@ public class GateRepository extends PipelineRepository {
 
     private static final String SET_LIMITS = "update lockstep.intake_limit set payload_bytes = ?, headers = ?, header_bytes = ? where id";
     private static final String PUBLIC_RIGHTS = "select public_writes, public_consumes from lockstep.intake_limit where id";
-    /** An insert replaces the row, so two nodes must not both find it missing. */
-    private static final String TAKE_TURN = "select pg_advisory_xact_lock(hashtext('lockstep'), hashtext('intake_limit'))";
+    /** Serializes restores. An insert replaces the row, so two nodes must not both find it missing. */
+    private static final String LOCK_LIMITS = "select pg_advisory_xact_lock(hashtext('lockstep'), hashtext('intake_limit'))";
     private static final String RESTORE_LIMITS = """
         insert into lockstep.intake_limit (id, payload_bytes, headers, header_bytes, public_writes, public_consumes)
         select true, ?::bigint, ?::bigint, ?::bigint, ?::boolean, ?::boolean
@@ -45,7 +45,7 @@ public class GateRepository extends PipelineRepository {
     record PublicRights(boolean writes, boolean consumes) {
     }
 
-    /** Adds the statement that reads them. It finds nothing if the row of the limits is missing. */
+    /** Adds the statement that reads the public rights. It finds nothing if the row of the limits is missing. */
     Rows<PublicRights> readPublicRights(Pipeline pipeline) {
         return pipeline.query(PUBLIC_RIGHTS, row -> new PublicRights(row.getBoolean("public_writes"), row.getBoolean("public_consumes")));
     }
@@ -53,7 +53,7 @@ public class GateRepository extends PipelineRepository {
     /** Returns whether the row was still missing. */
     boolean restoreLimits(long payloadBytes, InputLimits limits, PublicRights rights) {
         Pipeline pipeline = new Pipeline();
-        pipeline.query(TAKE_TURN, row -> true);
+        pipeline.query(LOCK_LIMITS, row -> true);
         Rows<Void> inserted =
             pipeline.update(RESTORE_LIMITS, payloadBytes, limits.headers(), limits.headerBytes(), rights.writes(), rights.consumes());
         run(pipeline);

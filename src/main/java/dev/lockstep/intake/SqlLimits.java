@@ -20,8 +20,8 @@ import org.jspecify.annotations.NullMarked;
 public class SqlLimits implements Polled {
     private static final System.Logger LOG = System.getLogger(SqlLimits.class.getName());
     private static final long MAX_PAYLOAD_BYTES = 1024 * 1024;
-    /** An operator may have revoked the rights, so a node that has never seen them must not guess. */
-    private static final PublicRights NONE = new PublicRights(false, false);
+    /** Restored if this node has never read the public rights. An operator may have revoked them, so it grants none. */
+    private static final PublicRights NO_RIGHTS = new PublicRights(false, false);
 
     @Inject
     private GateRepository repository;
@@ -52,7 +52,7 @@ public class SqlLimits implements Polled {
 
     private void tryToRestore() {
         try {
-            if (transactions.call(() -> repository.restoreLimits(payloadBytes(), InputLimits.current(), lastSeen.orElse(NONE)))) {
+            if (transactions.call(() -> repository.restoreLimits(payloadBytes(), InputLimits.current(), lastSeen.orElse(NO_RIGHTS)))) {
                 LOG.log(System.Logger.Level.WARNING, "The row of the table intake_limit was missing, and is restored"
                     + (lastSeen.isPresent() ? "" : ". Other database roles can push and ack in SQL again when the schema's owner has"
                     + " given them their rights with grant_queue (docs/own-transaction.md)"));

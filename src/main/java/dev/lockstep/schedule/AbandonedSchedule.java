@@ -9,8 +9,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A schedule that code has declared and that still runs, although no instance holds it. Its application may only be down, or may have been
- * replaced by a version with another owner's name. Only a person can tell, so nothing deletes it.
+ * A schedule that code has declared and that still runs, although no instance leases it. Its application may only be down, or may have been
+ * replaced by a version with another name. Only a person can tell, so nothing deletes it.
  *
  * @param consumerGroup the group that it was declared for; null if that is not known
  * @param declaredBy the deployment; null for an application outside the server
@@ -24,17 +24,17 @@ public record AbandonedSchedule(String name, String queue, @Nullable String cons
         boolean knowsGroup = deployment != null || !overlap || !group.equals(Ack.QUEUE_MODE);
         return new AbandonedSchedule(name, queue, knowsGroup ? group : null, deployment, LogText.of("The schedule " + name + " still"
             + " pushes to the queue " + queue + ", but no running instance of " + owner.orElse("its application") + " declares it. If"
-            + " that application is gone, or has been replaced by a new version, remove the schedule with " + deletionOf(name) + ". "
-            + stableOwner(deployment)));
+            + " that application is gone, or has been replaced by a new version, remove the schedule with " + deleteRequestFor(name) + ". "
+            + adviceOnStableName(deployment)));
     }
 
     /** The call that deletes a schedule. */
-    static String deletionOf(String name) {
+    static String deleteRequestFor(String name) {
         return "DELETE /api/v1/schedules/" + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
     /** The owner is {@code application/module} for discovered handlers, and otherwise the class of the bean that registers them. */
-    private static String stableOwner(@Nullable String deployment) {
+    private static String adviceOnStableName(@Nullable String deployment) {
         String start = "A new version removes such schedules itself if it keeps ";
         String unique = " The name must be unique, because two applications with one name would delete each other's schedules.";
         if (deployment == null) {

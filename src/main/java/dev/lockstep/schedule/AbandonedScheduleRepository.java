@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 
-/** Finds the declared schedules that nobody holds any more. One that is paused or has ended does no harm, and is left out. */
+/** Finds the declared schedules that no instance leases any more. Paused and ended ones do no harm, and are left out. */
 @NullMarked
 @ApplicationScoped
 public class AbandonedScheduleRepository extends PipelineRepository {
-    /** {@link ScheduleLeases} describes the text. */
+    /** {@link ScheduleLeases} describes the format of the column {@code leases}. */
     private static final String ABANDONED = """
         select s.name, s.queue_name, s.consumer_group, s.overlap, s.declared_by, s.headers
         from lockstep.schedule s

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
-/** Warns once of each {@link AbandonedSchedule} that feeds a running handler of this node. It costs no round trip of its own. */
+/** Warns once about each {@link AbandonedSchedule} that pushes to a running handler of this node. Its query is part of the node's poll. */
 @NullMarked
 @ApplicationScoped
 public class AbandonedScheduleWarning implements Polled {
@@ -36,7 +36,7 @@ public class AbandonedScheduleWarning implements Polled {
     private long readAt = System.nanoTime();
     private Set<Map.Entry<String, Reader>> warned = Set.of();
 
-    /** Says how to find the handlers that run. */
+    /** Sets the source of the running handlers. */
     public void follow(Supplier<List<Reader>> handlers) {
         running = handlers;
     }
@@ -52,9 +52,9 @@ public class AbandonedScheduleWarning implements Polled {
             return () -> warned = Set.of();
         }
         // before the statement, because a deployment may delete or lease a schedule right after it
-        Predicate<AbandonedSchedule> isLookedAfter = job.lookedAfter();
+        Predicate<AbandonedSchedule> isManagedHere = job.lookedAfter();
         Rows<AbandonedSchedule> abandoned = repository.of(pipeline, Caller.DEFAULT_TENANT);
-        return () -> warn(abandoned.list().stream().filter(isLookedAfter.negate()).toList(), readers);
+        return () -> warn(abandoned.list().stream().filter(isManagedHere.negate()).toList(), readers);
     }
 
     private void warn(List<AbandonedSchedule> abandoned, List<Reader> readers) {

@@ -26,7 +26,7 @@ public record Declaration(ScheduleDefinition definition, @Nullable String deploy
     }
 
     /** Whether a schedule that the code no longer has may be this one under its earlier name. */
-    boolean maySucceed(Schedule former) {
+    boolean mayReplace(Schedule former) {
         return hasApplicationOf(former) && hasQueueOf(former) && definition.message().partition().equals(former.partitionName())
             && definition.consumerGroup().equals(former.consumerGroup());
     }

@@ -37,8 +37,8 @@ public class DeclarationService {
     public record Declared(Schedule schedule, List<String> warnings) {
     }
 
-    /** @param leavesFormer whether other nodes still lease schedules of a deployment's other versions */
-    public record Round(boolean leavesFormer, List<Declared> declared) {
+    /** @param hasFormerLeft whether other nodes still lease schedules of a deployment's other versions */
+    public record Renewal(boolean hasFormerLeft, List<Declared> declared) {
     }
 
     @Inject
@@ -49,14 +49,14 @@ public class DeclarationService {
     /**
      * Leases a schedule for an instance, and saves its definition if that is due.
      *
-     * @param formerNames of schedules that the instance's code no longer has
+     * @param formerNames the schedules that the instance's code no longer declares
      */
     public Declared declare(Caller caller, CallRights rights, Declaration declaration, Collection<String> formerNames) {
-        return declareAfter(caller, rights, declaration,
+        return declareReplacing(caller, rights, declaration,
             formerNames.stream().distinct().flatMap(name -> schedules.find(caller.tenant(), name).stream()).toList());
     }
 
-    private Declared declareAfter(Caller caller, CallRights rights, Declaration declaration, List<Schedule> former) {
+    private Declared declareReplacing(Caller caller, CallRights rights, Declaration declaration, List<Schedule> former) {
         ScheduleDefinition definition = declaration.definition();
         rights.require(Right.OPERATE, definition.message().queue());
         Instant now = schedules.now();
@@ -68,7 +68,7 @@ public class DeclarationService {
         Schedule schedule = stored.filter(found -> !replaces(declaration, found, now))
             .orElseGet(() -> save(caller, rights, declaration, name));
         if (stored.isEmpty() && declaration.isStart() && definition.paused() == null) {
-            takeOverPause(declaration, schedule, former, now).ifPresent(warnings::add);
+            inheritPause(declaration, schedule, former, now).ifPresent(warnings::add);
         }
         if (!name.equals(definition.name())) {
             schedule.declareAs(definition.name());
@@ -81,8 +81,8 @@ public class DeclarationService {
     }
 
     /** Renaming a class must not end an operator's pause. Returns the warning if the new schedule is paused. */
-    private static Optional<String> takeOverPause(Declaration declaration, Schedule created, List<Schedule> former, Instant now) {
-        List<Schedule> paused = former.stream().filter(Schedule::isPaused).filter(declaration::maySucceed).toList();
+    private static Optional<String> inheritPause(Declaration declaration, Schedule created, List<Schedule> former, Instant now) {
+        List<Schedule> paused = former.stream().filter(Schedule::isPaused).filter(declaration::mayReplace).toList();
         if (paused.size() != 1) {
             return Optional.empty();
         }
@@ -144,7 +144,7 @@ public class DeclarationService {
         if (!name.equals(declared) && (declaration.isStart() || stored.isEmpty())) {
             return schedules.find(tenant, declared).map(other -> "The schedule " + declared + " is stored as " + name + ", because another"
                 + " application with another queue has declared that name too. Both run. If that application is gone, or was an earlier"
-                + " version of this one, remove its schedule with " + AbandonedSchedule.deletionOf(declared));
+                + " version of this one, remove its schedule with " + AbandonedSchedule.deleteRequestFor(declared));
         }
         if (stored.isEmpty() && !declaration.isStart()) {
             return Optional.of("The schedule " + name + " was deleted, and is created again because a running instance declares it");
@@ -163,17 +163,17 @@ public class DeclarationService {
         return former.stream().anyMatch(schedule -> schedule.isLeased(now));
     }
 
-    /** Whether one of those is paused. */
+    /** Whether a schedule that the deployment no longer declares is paused. */
     public boolean hasPausedFormer(String deployment, Collection<String> currentNames) {
         return lockFormer(deployment, currentNames).stream().anyMatch(Schedule::isPaused);
     }
 
-    /** Deletes those and declares the current ones in one transaction, so that a pause cannot be lost in between. */
-    public Round replaceFormer(String deployment, List<Declaration> declarations, UUID instance) {
+    /** Deletes the former schedules and declares the current ones in one transaction, so that no pause is lost in between. */
+    public Renewal replaceFormer(String deployment, List<Declaration> declarations, UUID instance) {
         List<String> names = declarations.stream().map(declaration -> declaration.definition().name()).toList();
         List<Schedule> former = lockFormer(deployment, names);
-        return new Round(deleteFormer(deployment, names, instance),
-            declarations.stream().map(one -> declareAfter(Caller.ANONYMOUS, CallRights.UNRESTRICTED, one, former)).toList());
+        return new Renewal(deleteFormer(deployment, names, instance),
+            declarations.stream().map(one -> declareReplacing(Caller.ANONYMOUS, CallRights.UNRESTRICTED, one, former)).toList());
     }
 
     private List<Schedule> lockFormer(String deployment, Collection<String> currentNames) {

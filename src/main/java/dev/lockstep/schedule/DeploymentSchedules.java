@@ -4,7 +4,7 @@ import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.LogText;
 import dev.lockstep.platform.security.CallRights;
 import dev.lockstep.platform.security.Caller;
-import dev.lockstep.schedule.DeclarationService.Round;
+import dev.lockstep.schedule.DeclarationService.Renewal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
@@ -43,7 +43,7 @@ final class DeploymentSchedules {
         isUndeployed = true;
     }
 
-    /** The schedules that the next round leases or deletes, as of now. */
+    /** Tells which schedules the next renewal will lease or delete. It is a snapshot of the current state. */
     Predicate<AbandonedSchedule> lookedAfter() {
         boolean all = mayHaveFormer;
         List<String> names = leased;
@@ -63,11 +63,11 @@ final class DeploymentSchedules {
             triedAt = System.nanoTime();
         }
         if (!isSaved || isDue && !isUndeployed) {
-            Round round = transactions.retry(this::declare);
-            leased = round.declared().stream().map(one -> one.schedule().name()).toList();
-            mayHaveFormer = round.leavesFormer();
+            Renewal renewal = transactions.retry(this::declare);
+            leased = renewal.declared().stream().map(one -> one.schedule().name()).toList();
+            mayHaveFormer = renewal.hasFormerLeft();
             isSaved = true;
-            round.declared().forEach(one -> one.warnings().forEach(text -> LOG.log(System.Logger.Level.WARNING, LogText.of(text))));
+            renewal.declared().forEach(one -> one.warnings().forEach(text -> LOG.log(System.Logger.Level.WARNING, LogText.of(text))));
         }
         if (isUndeployed) {
             return transactions.retry(() -> {
@@ -78,14 +78,14 @@ final class DeploymentSchedules {
         return mayHaveFormer || !definitions.isEmpty();
     }
 
-    private Round declare() {
+    private Renewal declare() {
         List<String> names = definitions.stream().map(ScheduleDefinition::name).toList();
         List<Declaration> declarations = definitions.stream().map(one -> new Declaration(one, deployment, instance, !isSaved)).toList();
         if (!isSaved && !names.isEmpty() && service.hasPausedFormer(deployment, names)) {
             return service.replaceFormer(deployment, declarations, instance);
         }
-        boolean leavesFormer = mayHaveFormer && service.deleteFormer(deployment, names, instance);
-        return new Round(leavesFormer,
+        boolean hasFormerLeft = mayHaveFormer && service.deleteFormer(deployment, names, instance);
+        return new Renewal(hasFormerLeft,
             declarations.stream().map(one -> service.declare(Caller.ANONYMOUS, CallRights.UNRESTRICTED, one, List.of())).toList());
     }
 }

@@ -19,7 +19,7 @@ public class TimerDeadLetters {
     @Inject
     private PlainDeadLetters plainDeadLetters;
 
-    /** @param payload the timer's bytes; its envelope if no key opens that */
+    /** @param payload the timer's bytes; still encrypted if no key can decrypt them */
     StoredPayload stored(UUID tenant, NewMessage message, byte[] payload, boolean queueEncrypts) {
         String text = TimerPayload.ofDeadLetter(payload);
         if (plainDeadLetters.areNeeded() && message.encryption() != Encryption.DONE) {

@@ -36,7 +36,9 @@ final class ApplicationCode {
         this.metrics = metrics;
     }
 
-    /** The logging context of the server and the application. The first call finds it, when the application has set up its logging. */
+    /**
+     * The logging context of the server and the application. It is looked up at the first call, when the application has set up logging.
+     */
     Mdc mdc() {
         Mdc found = mdc;
         if (found == null) {

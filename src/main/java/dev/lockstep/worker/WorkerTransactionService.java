@@ -34,7 +34,7 @@ public class WorkerTransactionService {
     private static final int GRACE_SECONDS = 2;
     private static final System.Logger LOG = System.getLogger(WorkerTransactionService.class.getName());
 
-    /** Not the UserTransaction: on WildFly, that would take in a connection that this thread has left open. */
+    /** Not the UserTransaction: on WildFly, that would enlist a connection that this thread has left open. */
     private TransactionManager transaction;
     @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
     private TransactionSynchronizationRegistry registry;

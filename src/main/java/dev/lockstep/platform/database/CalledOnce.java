@@ -5,14 +5,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * For a synchronization that may be registered during a commit. If an XA resource has joined since that commit began, as the store of EJB
- * timers does with its flush, Payara calls each method twice: for its local transaction, and for the distributed one.
+ * Calls each method of a synchronization at most once. One that is registered during a commit needs this. If an XA resource has joined
+ * since that commit began, as the store of EJB timers does with its flush, Payara calls each method twice: for its local transaction, and
+ * for the distributed one.
  */
 @NullMarked
 public final class CalledOnce implements Synchronization {
     private final Synchronization target;
-    private final AtomicBoolean hasBegun = new AtomicBoolean();
-    private final AtomicBoolean hasEnded = new AtomicBoolean();
+    private final AtomicBoolean beforeWasCalled = new AtomicBoolean();
+    private final AtomicBoolean afterWasCalled = new AtomicBoolean();
 
     public CalledOnce(Synchronization target) {
         this.target = target;
@@ -20,14 +21,14 @@ public final class CalledOnce implements Synchronization {
 
     @Override
     public void beforeCompletion() {
-        if (!hasBegun.getAndSet(true)) {
+        if (!beforeWasCalled.getAndSet(true)) {
             target.beforeCompletion();
         }
     }
 
     @Override
     public void afterCompletion(int status) {
-        if (!hasEnded.getAndSet(true)) {
+        if (!afterWasCalled.getAndSet(true)) {
             target.afterCompletion(status);
         }
     }

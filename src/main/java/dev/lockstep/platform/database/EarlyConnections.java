@@ -17,15 +17,15 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the open connections that {@code UserTransaction.begin()} takes in on WildFly. The server would take each that the caller has
- * opened and not closed itself: also one of a suspended transaction, or one that serves another thread by now. The commit or the rollback
- * of one transaction would then decide on the rows of another.
+ * Chooses which connections that were opened before {@code UserTransaction.begin()} are enlisted in the transaction on WildFly. The server
+ * would enlist every one that the caller has opened and not closed itself, even one of a suspended transaction, or one that another thread
+ * now uses. The commit or rollback of one transaction would then decide on the rows of another.
  */
 @NullMarked
 final class EarlyConnections {
     private static final System.Logger LOG = System.getLogger(EarlyConnections.class.getName());
-    private static final String POOL = "org.jboss.jca.core.";
-    private static final String MSC = "org.jboss.msc.service.";
+    private static final String POOL_PACKAGE = "org.jboss.jca.core.";
+    private static final String SERVICE_PACKAGE = "org.jboss.msc.service.";
 
     private Runnable removal = () -> { };
 
@@ -47,9 +47,9 @@ final class EarlyConnections {
     }
 
     private static Optional<Object> connectionManager(Object services, DataSource database) throws ReflectiveOperationException {
-        Class<?> registry = Class.forName(MSC + "ServiceRegistry");
-        Class<?> controllers = Class.forName(MSC + "ServiceController");
-        Method find = registry.getMethod("getService", Class.forName(MSC + "ServiceName"));
+        Class<?> registry = Class.forName(SERVICE_PACKAGE + "ServiceRegistry");
+        Class<?> controllers = Class.forName(SERVICE_PACKAGE + "ServiceController");
+        Method find = registry.getMethod("getService", Class.forName(SERVICE_PACKAGE + "ServiceName"));
         for (Object name : (List<?>) registry.getMethod("getServiceNames").invoke(services)) {
             Object controller = name.toString().contains(".data-source.") ? find.invoke(services, name) : null;
             Object service = controller == null ? null : controllers.getMethod("getService").invoke(controller);
@@ -61,21 +61,21 @@ final class EarlyConnections {
         return Optional.empty();
     }
 
-    /** The pool registers each connection with the server's tracker, together with a listener that hears of each {@code begin()}. */
+    /** The pool registers each connection with the server's tracker, with a listener for {@code begin()}. This replaces that listener. */
     private void addFilter(Object manager) throws ReflectiveOperationException {
         Object tracker = call(manager, "getCachedConnectionManager");
         if (tracker == null) {
             return;
         }
         ClassLoader pool = manager.getClass().getClassLoader();
-        Class<?> trackers = Class.forName(POOL + "api.connectionmanager.ccm.CachedConnectionManager", false, pool);
-        Class<?> listeners = Class.forName(POOL + "connectionmanager.listener.ConnectionCacheListener", false, pool);
+        Class<?> trackers = Class.forName(POOL_PACKAGE + "api.connectionmanager.ccm.CachedConnectionManager", false, pool);
+        Class<?> listeners = Class.forName(POOL_PACKAGE + "connectionmanager.listener.ConnectionCacheListener", false, pool);
         Object listener = implement(listeners, (proxy, method, arguments) -> {
             if (method.getName().equals("transactionStarted")) {
                 enlistChosen(method, manager, (Collection<?>) arguments[0]);
                 return null;
             }
-            // so it equals the pool's own listener, under which connections were registered until now
+            // forwarding equals and hashCode lets it find connections that were registered with the pool's own listener
             return forward(method, manager, arguments);
         });
         Method setTracker = manager.getClass().getMethod("setCachedConnectionManager", trackers);

@@ -8,8 +8,8 @@ import org.flywaydb.core.api.MigrationInfo;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Restores the history of the scripts after somebody has emptied its table, as cleaners of test data do. The tables do not tell which
- * scripts they have, so a comment on the history's table repeats the version.
+ * Restores Flyway's schema history after somebody has emptied its table, as tools that clean test data do. The other tables do not show
+ * which migrations have run, so a comment on the history table also stores the version.
  */
 @NullMarked
 final class EmptiedHistory {
@@ -19,15 +19,15 @@ final class EmptiedHistory {
                   from '^Lockstep has version ([0-9]+)')::int""";
 
     private static final System.Logger LOG = System.getLogger(EmptiedHistory.class.getName());
-    /** Looks for a table of a late script: the first may have committed a moment before its entry. */
+    /** Looks for a table of a late migration, because the first migration may commit a moment before its history entry. */
     private static final String HAS_TABLES =
         "select where to_regclass('lockstep.flyway_schema_history') is not null and to_regclass('lockstep.intake_limit') is not null";
     private static final String HAS_ENTRIES = "select from lockstep.flyway_schema_history where version is not null";
-    private static final String NOTED = "select version from (select " + NOTED_VERSION + " as version) n where version is not null";
-    private static final String MAY_NOTE = "select from pg_class where oid = 'lockstep.flyway_schema_history'::regclass"
+    private static final String SELECT_COMMENTED_VERSION = "select version from (select " + NOTED_VERSION + " as version) n where version is not null";
+    private static final String NEEDS_COMMENT = "select from pg_class where oid = 'lockstep.flyway_schema_history'::regclass"
         + " and pg_has_role(relowner, 'usage') and " + NOTED_VERSION + " is distinct from ?::int";
-    private static final String NOTE = "comment on table lockstep.flyway_schema_history is 'Lockstep has version %d of its schema.'";
-    private static final String ADD = """
+    private static final String SET_COMMENT = "comment on table lockstep.flyway_schema_history is 'Lockstep has version %d of its schema.'";
+    private static final String ADD_ENTRY = """
         insert into lockstep.flyway_schema_history
             (installed_rank, version, description, type, script, checksum, installed_by, execution_time, success)
         select coalesce(max(installed_rank), 0) + 1, ?, ?, 'SQL', ?, ?, current_user, 0, true from lockstep.flyway_schema_history
@@ -41,7 +41,7 @@ final class EmptiedHistory {
         this.schema = schema;
     }
 
-    /** Whether the schema has Lockstep's tables, and its history no script. */
+    /** Whether the schema has Lockstep's tables, but its history lists no migration. */
     boolean isFound() {
         return MigrationSession.call(database, this::isFound);
     }
@@ -50,7 +50,7 @@ final class EmptiedHistory {
         return session.finds(schema.sql(HAS_TABLES)) && !session.finds(schema.sql(HAS_ENTRIES));
     }
 
-    /** Enters the scripts up to the noted version, if the history is empty. */
+    /** If the history is empty, inserts an entry for each migration up to the version in the table's comment. */
     void restore(Flyway flyway) {
         if (!isFound()) {
             return;
@@ -59,8 +59,8 @@ final class EmptiedHistory {
         MigrationSession.run(database, session -> {
             // another node may have been faster
             if (isFound(session)) {
-                int version = notedVersion(session, scripts);
-                scripts.stream().filter(script -> versionOf(script) <= version).forEach(script -> session.texts(schema.sql(ADD),
+                int version = commentedVersion(session, scripts);
+                scripts.stream().filter(script -> versionOf(script) <= version).forEach(script -> session.texts(schema.sql(ADD_ENTRY),
                     script.getVersion().getVersion(), script.getDescription(), script.getScript(), script.getChecksum()));
                 LOG.log(System.Logger.Level.WARNING, "The table flyway_schema_history of the cell {0} was empty, and is restored",
                     schema.name());
@@ -68,8 +68,8 @@ final class EmptiedHistory {
         });
     }
 
-    private int notedVersion(MigrationSession session, List<MigrationInfo> scripts) {
-        int version = session.texts(schema.sql(NOTED)).stream().map(Integer::parseInt).findFirst()
+    private int commentedVersion(MigrationSession session, List<MigrationInfo> scripts) {
+        int version = session.texts(schema.sql(SELECT_COMMENTED_VERSION)).stream().map(Integer::parseInt).findFirst()
             .orElseThrow(() -> new IllegalStateException("The table flyway_schema_history of the cell " + schema.name() + " is empty, so"
                 + " the version of its tables is unknown. Load that table from a backup. Or, to delete everything in the schema, run"
                 + " drop schema " + schema.quotedName() + " cascade, and start again"));
@@ -87,8 +87,8 @@ final class EmptiedHistory {
     void note(int version) {
         try {
             MigrationSession.run(database, session -> {
-                if (session.finds(schema.sql(MAY_NOTE), version)) {
-                    session.execute(schema.sql(NOTE.formatted(version)));
+                if (session.finds(schema.sql(NEEDS_COMMENT), version)) {
+                    session.execute(schema.sql(SET_COMMENT.formatted(version)));
                 }
             });
         } catch (DatabaseException e) {

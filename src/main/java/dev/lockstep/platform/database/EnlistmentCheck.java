@@ -12,7 +12,9 @@ import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 
-/** Tries whether a transaction takes in a connection that was opened before it. The server tracks connections for each call of an EJB. */
+/**
+ * Checks that a transaction enlists a connection that was opened before it. It is an EJB, whose calls the server tracks connections for.
+ */
 @NullMarked
 @Stateless
 @TransactionManagement(TransactionManagementType.BEAN)
@@ -25,7 +27,7 @@ public class EnlistmentCheck {
     /** Never fails the start. */
     public void warnIfMissing(DataSource database) {
         try (Connection connection = database.getConnection()) {
-            if (staysOutside(connection)) {
+            if (isNotEnlisted(connection)) {
                 LOG.log(System.Logger.Level.WARNING, "A connection of jdbc/lockstep that is opened before UserTransaction.begin() stays"
                     + " outside the transaction, so its rows outlast a rollback. On WildFly, run this, and reload the server:"
                     + " /subsystem=datasources/data-source=LockstepDS:write-attribute(name=use-ccm,value=true)");
@@ -35,7 +37,7 @@ public class EnlistmentCheck {
         }
     }
 
-    private boolean staysOutside(Connection connection) throws SQLException, NotSupportedException, SystemException {
+    private boolean isNotEnlisted(Connection connection) throws SQLException, NotSupportedException, SystemException {
         transaction.begin();
         try {
             return connection.getAutoCommit();

@@ -8,12 +8,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A statement as a part of a native query. JPA reads only one result, so statements that share a round trip become one query. They then
- * share a plan and a snapshot too, and must leave the reading of tables to functions.
+ * The form in which a statement becomes part of a native query of JPA. JPA reads only one result, so statements that share a round trip
+ * become one query. They then share a plan and a snapshot too, and must leave the reading of tables to functions.
  *
  * @param query has one column, which is never null
  * @param reader gets that column as text
- * @param isWrite if not, JPA sends the statement only beside a write
+ * @param isWrite if not, JPA sends the statement only together with a write
  */
 @NullMarked
 record NativeForm<T>(String query, Function<String, T> reader, boolean isWrite) {
@@ -22,7 +22,7 @@ record NativeForm<T>(String query, Function<String, T> reader, boolean isWrite) 
     private static final Map<List<String>, String> UNIONS = new ConcurrentHashMap<>();
     private static final Map<String, NativeForm<String>> EFFECTS = new ConcurrentHashMap<>();
 
-    /** For a constant query with any columns, which nobody reads. */
+    /** Wraps a constant query that runs only for its side effect. It may have any columns. */
     static NativeForm<String> ofEffect(String query) {
         return EFFECTS.computeIfAbsent(query, any -> new NativeForm<>("select s::text from (" + query + ") s", text -> text, false));
     }

@@ -72,8 +72,8 @@ public final class PayaraApplication {
     }
 
     /**
-     * Whether the server has begun to stop the application of this class. It stops the enterprise beans one by one, and says nothing
-     * before. False if the server does not report it.
+     * Whether the server has begun to stop the application of this class. Payara stops its enterprise beans one by one, and gives no
+     * earlier notice. False if the server does not report it.
      */
     public static boolean isStopping(Class<?> type) {
         try {

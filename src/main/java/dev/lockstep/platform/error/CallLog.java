@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the lines about failed calls of a handler. One that fails for every message must not fill the disk. */
+/** Logs the failed calls of a handler at a limited rate, so that one that fails for every message cannot fill the disk. */
 @NullMarked
 public final class CallLog {
     private static final int MAX_LINES_PER_SECOND = 10;
@@ -30,7 +30,7 @@ public final class CallLog {
         this.nanoTime = nanoTime;
     }
 
-    /** Whether there is room for another line in this second. If so, the caller must {@link #write} it. */
+    /** Whether the limit allows another line in this second. If so, the caller must {@link #write} it. */
     public synchronized boolean admits() {
         long now = TimeUnit.NANOSECONDS.toSeconds(nanoTime.getAsLong());
         lines = now == second ? lines + 1 : 1;
@@ -41,7 +41,7 @@ public final class CallLog {
         return lines <= MAX_LINES_PER_SECOND;
     }
 
-    /** Writes the text on one line, with the message's id, and with the number of lines that there was no room for. */
+    /** Writes the text on one line, with the message's id and the number of lines that the limit has suppressed. */
     public void write(Level level, String text, UUID messageId, @Nullable Throwable failure) {
         long missing = takeLeftOut();
         log.log(level, LogText.of(text) + " (message id " + messageId

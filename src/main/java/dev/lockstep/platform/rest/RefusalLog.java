@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
-/** Logs each refusal of {@link BrowserRules} that a proxy may have caused, once. Anybody can send these headers, so it keeps only a few. */
+/** Logs each distinct refusal of {@link BrowserRules} that a proxy may have caused. Anybody can cause one, so their number is limited. */
 @NullMarked
 final class RefusalLog {
     static final int MAX_LINES = 50;
