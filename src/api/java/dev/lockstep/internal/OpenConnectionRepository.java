@@ -13,21 +13,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Asks what an application has done so far on a connection that it holds. */
+/** Finds out what an application has done so far on a connection that it holds open. */
 @NullMarked
 public final class OpenConnectionRepository {
-    /** The cursor without a name is this query's own. */
+    /** Ignores the unnamed cursor, which is this query's own. */
     private static final String HAS_WORK =
         "select pg_current_xact_id_if_assigned() is not null or exists (select from pg_cursors where name <> '' and not is_holdable)";
-    /** Also finds what the end of the transaction would take from it: a lock, a snapshot or a role. */
-    private static final String MUST_GO_ON = HAS_WORK + " " + """
+    /** Also finds state that would be lost when the transaction ends: a lock, a snapshot or a role. */
+    private static final String HAS_WORK_OR_STATE = HAS_WORK + " " + """
          or exists (select from pg_locks
              where pid = pg_backend_pid() and locktype in ('advisory', 'relation') and mode <> 'AccessShareLock')
          or current_setting('transaction_isolation') <> 'read committed' or current_setting('transaction_read_only') = 'on'
          or current_user <> session_user""";
     private static final String ACTIVE_TRANSACTION = "25001";
 
-    private enum State { IDLE, HAS_READ, NOT_FREE }
+    private enum State { IDLE, HAS_ONLY_READ, NOT_ENLISTABLE }
 
     private OpenConnectionRepository() {
     }
@@ -37,29 +37,29 @@ public final class OpenConnectionRepository {
     }
 
     /**
-     * Chooses the open connections that a new JTA transaction takes in: the idle ones, or else those that have merely read without
-     * autocommit. Beside an idle one, such a connection is usually a batch job's reader that has fetched its last rows.
+     * Chooses the open connections that a new JTA transaction enlists: the idle ones, or else those that have only read without autocommit.
+     * If there is also an idle one, such a connection is usually a batch job's reader that has fetched its last rows.
      *
      * @param open the JDBC connections, by the server's record of each
      */
     public static <T> List<T> free(Map<T, ?> open) {
         Map<State, List<T>> byState = open.entrySet().stream().collect(Collectors.groupingBy(
             one -> stateOf((Connection) one.getValue()), Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
-        return byState.getOrDefault(State.IDLE, byState.getOrDefault(State.HAS_READ, List.of()));
+        return byState.getOrDefault(State.IDLE, byState.getOrDefault(State.HAS_ONLY_READ, List.of()));
     }
 
     private static State stateOf(Connection connection) {
         try {
             if (connection.isReadOnly()) {
-                return State.NOT_FREE;
+                return State.NOT_ENLISTABLE;
             }
             if (!isInTransaction(connection)) {
                 return State.IDLE;
             }
             // with autocommit, the application has begun the transaction in SQL
-            return connection.getAutoCommit() || finds(connection, MUST_GO_ON) ? State.NOT_FREE : State.HAS_READ;
+            return connection.getAutoCommit() || queryBoolean(connection, HAS_WORK_OR_STATE) ? State.NOT_ENLISTABLE : State.HAS_ONLY_READ;
         } catch (SQLException | UndeclaredThrowableException isClosedOrHasFailed) {
-            return State.NOT_FREE;
+            return State.NOT_ENLISTABLE;
         }
     }
 
@@ -99,13 +99,13 @@ public final class OpenConnectionRepository {
     /** Whether its transaction has written or locked rows, or has an open cursor. One that has failed counts too. */
     public static boolean hasUnfinishedWork(Connection connection) {
         try {
-            return !connection.getAutoCommit() && finds(connection, HAS_WORK);
+            return !connection.getAutoCommit() && queryBoolean(connection, HAS_WORK);
         } catch (SQLException hasFailed) {
             return true;
         }
     }
 
-    private static boolean finds(Connection connection, String query) throws SQLException {
+    private static boolean queryBoolean(Connection connection, String query) throws SQLException {
         try (Statement statement = connection.createStatement(); ResultSet row = statement.executeQuery(query)) {
             return row.next() && row.getBoolean(1);
         }

@@ -54,31 +54,31 @@ final class MapperCopies {
     private static ObjectMapper copyOf(ObjectMapper original) {
         try {
             ObjectMapper copy = original.copy();
-            if (!isWhole(copy, original)) {
-                return uncopied(original, "it returns no mapper with the same modules");
+            if (!isCompleteCopy(copy, original)) {
+                return warnAndUseOriginal(original, "it returns no mapper with the same modules");
             }
             return copy.registerModule(new ForeignModule())
                 .setConfig(original.getSerializationConfig()).setConfig(original.getDeserializationConfig());
         } catch (RuntimeException e) {
-            return uncopied(original, e.toString());
+            return warnAndUseOriginal(original, e.toString());
         }
     }
 
-    /** Jackson's own copy shares the factories. They also show the modules whose ids a mapper does not keep. */
-    private static boolean isWhole(ObjectMapper copy, ObjectMapper original) {
+    /** Jackson's own copy shares the factories. Comparing them also covers modules whose ids the mapper does not record. */
+    private static boolean isCompleteCopy(ObjectMapper copy, ObjectMapper original) {
         Set<Object> modules = original.getRegisteredModuleIds();
         boolean sharesFactories = copy.getSerializerFactory().equals(original.getSerializerFactory())
             && copy.getDeserializationContext().getFactory().equals(original.getDeserializationContext().getFactory());
-        List<String> ofCopy = new ArrayList<>(kindsOf(copy.getRegisteredModuleIds()));
-        return kindsOf(modules).stream().allMatch(ofCopy::remove) && (sharesFactories || !modules.isEmpty());
+        List<String> modulesOfCopy = new ArrayList<>(normalizedIds(copy.getRegisteredModuleIds()));
+        return normalizedIds(modules).stream().allMatch(modulesOfCopy::remove) && (sharesFactories || !modules.isEmpty());
     }
 
     /** Each {@code SimpleModule} without a name has another number in its id, so only their count can be compared. */
-    private static List<String> kindsOf(Set<Object> modules) {
+    private static List<String> normalizedIds(Set<Object> modules) {
         return modules.stream().map(id -> id.toString().replaceFirst("^SimpleModule-\\d+$", "SimpleModule")).toList();
     }
 
-    private static ObjectMapper uncopied(ObjectMapper original, String reason) {
+    private static ObjectMapper warnAndUseOriginal(ObjectMapper original, String reason) {
         Typos.warn("The mapper " + original.getClass().getName() + " cannot be copied, so it writes the JSON trees of other libraries"
             + " as beans. Override copy(): " + reason);
         return original;

@@ -5,7 +5,7 @@ import dev.lockstep.step.Ack;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** A schedule that an application has declared, and that still runs although no instance holds it. */
+/** A schedule that an application has declared, and that still runs although no instance leases it. */
 @NullMarked
 public final class AbandonedSchedule {
     private final String name;

@@ -23,8 +23,8 @@ final class StepPace implements SharedCalls.Pace {
     private static final long MAX_GAP = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long MAX_JOINING = TimeUnit.MILLISECONDS.toNanos(4);
     private static final long MAX_CONGESTION = TimeUnit.MILLISECONDS.toNanos(100);
-    /** A server that never answers sooner is far away, or slow. */
-    private static final long NEAR = TimeUnit.MILLISECONDS.toNanos(8);
+    /** If even the fastest step takes longer than this, the server is far away or slow. */
+    private static final long NEARBY_LATENCY = TimeUnit.MILLISECONDS.toNanos(8);
 
     /**
      * What the other slots do.
@@ -42,12 +42,12 @@ final class StepPace implements SharedCalls.Pace {
     private long fastest;
     /** The moving average of the time by which steps exceeded {@link #fastest}. */
     private long congestion;
-    /** The same for steps that ran beside another. It tells a slow server from a distant one, and fades while steps run alone. */
-    private long delayBesideAnother;
-    /** The moving average of the jobs' durations. None counts for more than {@link #fastest}, so a rare long job changes little. */
-    private long usualJob;
+    /** The same for steps that overlapped another. It distinguishes a slow server from a distant one, and decays while none overlap. */
+    private long overlapDelay;
+    /** The moving average of the jobs' durations. Each is capped at {@link #fastest}, so a rare long job changes little. */
+    private long averageJob;
     /** The slots of the last step that have not finished another job yet. */
-    private final Set<Thread> returning = new HashSet<>();
+    private final Set<Thread> justServedSlots = new HashSet<>();
     private long lastEndAt = System.nanoTime();
 
     StepPace(int concurrency, IntSupplier engagedSlots) {
@@ -57,17 +57,17 @@ final class StepPace implements SharedCalls.Pace {
 
     @Override
     public boolean isFull(SharedCalls.Call call) {
-        return call.acks >= BatchPace.MAX_ACKS || (isWhole(call) ? call.members.size() >= concurrency || call.characters >= MAX_CHARACTERS
-            : isFull(call.members.size(), call.characters));
+        return call.acks >= BatchPace.MAX_ACKS || (isSharedByAll(call)
+            ? call.members.size() >= concurrency || call.characters >= MAX_CHARACTERS : isFull(call.members.size(), call.characters));
     }
 
-    private boolean isWhole(SharedCalls.Call call) {
-        return prefersWholeSteps() && !call.members.get(0).message.lease().isOrdered();
+    private boolean isSharedByAll(SharedCalls.Call call) {
+        return prefersOneStepForAll() && !call.members.get(0).message.lease().isOrdered();
     }
 
-    boolean prefersWholeSteps() {
-        boolean stepsQueueUp = fastest < NEAR || delayBesideAnother > fastest / 2;
-        return concurrency <= MAX_ACKS && stepsQueueUp && usualJob < Math.min(fastest, NEAR) / 3;
+    boolean prefersOneStepForAll() {
+        boolean serverIsBottleneck = fastest < NEARBY_LATENCY || overlapDelay > fastest / 2;
+        return concurrency <= MAX_ACKS && serverIsBottleneck && averageJob < Math.min(fastest, NEARBY_LATENCY) / 3;
     }
 
     /** Half of the slots fill a step, so that the other half work while it is under way. */
@@ -80,43 +80,43 @@ final class StepPace implements SharedCalls.Pace {
         long now = System.nanoTime();
         noteCall(took, now - lastEndAt < took);
         lastEndAt = now;
-        returning.clear();
+        justServedSlots.clear();
         for (Completion member : call.members) {
             noteJob(member.finishedAt - member.begunAt);
-            returning.add(member.thread);
+            justServedSlots.add(member.thread);
         }
     }
 
     void noteJob(long took) {
-        usualJob = (15 * usualJob + Math.min(took, fastest)) / 16;
+        averageJob = (15 * averageJob + Math.min(took, fastest)) / 16;
     }
 
-    /** @param wasBesideAnother whether another step has ended while this one was under way */
-    void noteCall(long took, boolean wasBesideAnother) {
+    /** @param overlapped whether another step has ended while this one was under way */
+    void noteCall(long took, boolean overlapped) {
         long beyond = Math.min(took - fastest, MAX_CONGESTION);
         // the minimum rises slowly, in case the network's latency has grown
         fastest = fastest == 0 || beyond < 0 ? took : fastest + beyond / 1024;
         congestion = (7 * congestion + Math.min(took - fastest, MAX_CONGESTION)) / 8;
-        delayBesideAnother = wasBesideAnother ? (3 * delayBesideAnother + Math.min(took - fastest, 2 * fastest)) / 4
-            : delayBesideAnother - delayBesideAnother / 256;
+        overlapDelay = overlapped ? (3 * overlapDelay + Math.min(took - fastest, 2 * fastest)) / 4
+            : overlapDelay - overlapDelay / 256;
     }
 
     @Override
     public long waitOf(SharedCalls.Call call, int callsUnderWay, int membersUnderWay, long sinceLastStart) {
         long now = System.nanoTime();
         Others others = new Others(callsUnderWay, membersUnderWay, engagedSlots.getAsInt() - membersUnderWay - call.members.size());
-        if (isWhole(call)) {
-            call.members.forEach(member -> returning.remove(member.thread));
-            return waitOfWhole(others, returning.size(), now - call.firstJoinedAt, now - lastEndAt);
+        if (isSharedByAll(call)) {
+            call.members.forEach(member -> justServedSlots.remove(member.thread));
+            return waitOfStepForAll(others, justServedSlots.size(), now - call.firstJoinedAt, now - lastEndAt);
         }
         return waitOf(others, call.firstJoinedAt - call.members.get(0).begunAt, now - call.firstJoinedAt, now - call.lastJoinedAt);
     }
 
     /**
-     * A whole step waits for the one under way, unless that is late. It then waits a moment for the slots that have just got their jobs,
-     * and never for those that were busy before.
+     * A step that all slots share waits for the step in progress, unless that is overdue. It then waits briefly for the slots that have
+     * just received their jobs, but never for those that were busy before.
      */
-    long waitOfWhole(Others others, int justServed, long sinceFirstAck, long sinceLastEnd) {
+    long waitOfStepForAll(Others others, int justServed, long sinceFirstAck, long sinceLastEnd) {
         if (others.calls() > 0) {
             return 2 * fastest + congestion - sinceFirstAck;
         }

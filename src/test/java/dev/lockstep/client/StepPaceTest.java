@@ -67,7 +67,7 @@ class StepPaceTest {
         IntStream.range(0, 199).forEach(job -> own.noteJob(jobMillis * MILLI));
         own.noteJob(200 * MILLI);
 
-        assertEquals(isWhole, own.prefersWholeSteps());
+        assertEquals(isWhole, own.prefersOneStepForAll());
     }
 
     @ParameterizedTest
@@ -77,7 +77,7 @@ class StepPaceTest {
         IntStream.range(0, 100).forEach(job -> pace.noteJob(jobMillis * MILLI));
         IntStream.range(0, 5).forEach(step -> pace.noteCall(millisBesideAnother * MILLI, true));
 
-        assertEquals(isWhole, pace.prefersWholeSteps());
+        assertEquals(isWhole, pace.prefersOneStepForAll());
     }
 
     @Test
@@ -86,27 +86,27 @@ class StepPaceTest {
         IntStream.range(0, 50).forEach(step -> pace.noteCall(60_000 * MILLI, true));
 
         note(100, 25);
-        assertTrue(pace.prefersWholeSteps());
+        assertTrue(pace.prefersOneStepForAll());
         note(300, 25);
-        assertFalse(pace.prefersWholeSteps());
+        assertFalse(pace.prefersOneStepForAll());
     }
 
     @Test
     void aWholeStepWaitsOnlyForSlotsThatHaveJustGotAJob() {
         note(1, 3);
 
-        assertEquals(2 * MILLI, pace.waitOfWhole(new Others(0, 0, 5), 2, 0, 0));
-        assertEquals(0, pace.waitOfWhole(new Others(0, 0, 5), 2, 0, 2 * MILLI));
-        assertEquals(0, pace.waitOfWhole(new Others(0, 0, 5), 0, 0, 0));
-        assertEquals(0, pace.waitOfWhole(new Others(0, 0, 0), 2, 0, 0));
+        assertEquals(2 * MILLI, pace.waitOfStepForAll(new Others(0, 0, 5), 2, 0, 0));
+        assertEquals(0, pace.waitOfStepForAll(new Others(0, 0, 5), 2, 0, 2 * MILLI));
+        assertEquals(0, pace.waitOfStepForAll(new Others(0, 0, 5), 0, 0, 0));
+        assertEquals(0, pace.waitOfStepForAll(new Others(0, 0, 0), 2, 0, 0));
     }
 
     @Test
     void aWholeStepWaitsForTheOneUnderWayUnlessThatIsLate() {
         note(1, 3);
 
-        assertEquals(6 * MILLI, pace.waitOfWhole(new Others(1, 8, 0), 0, 0, 0));
-        assertEquals(0, pace.waitOfWhole(new Others(1, 8, 0), 0, 6 * MILLI, 0));
+        assertEquals(6 * MILLI, pace.waitOfStepForAll(new Others(1, 8, 0), 0, 0, 0));
+        assertEquals(0, pace.waitOfStepForAll(new Others(1, 8, 0), 0, 6 * MILLI, 0));
     }
 
     @Test

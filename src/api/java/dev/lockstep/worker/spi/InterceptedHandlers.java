@@ -32,9 +32,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the server see the end of a handler's method before the handler's interceptors do, which may clear the logging context. A handler
- * without interceptors gets none. Those that only {@code beans.xml} enables still come first, because no priority places one behind them.
- * For internal use.
+ * Adds an innermost interceptor to handlers that have interceptors, so that the server can copy the logging context before those clear it.
+ * Interceptors that only {@code beans.xml} enables still run inside it, because no priority can change that. For internal use.
  */
 @NullMarked
 public class InterceptedHandlers implements Extension {
@@ -60,15 +59,17 @@ public class InterceptedHandlers implements Extension {
 
     <T> void bind(@Observes @WithAnnotations(QueueHandler.class) ProcessAnnotatedType<T> event, BeanManager beans) {
         AnnotatedType<T> type = event.getAnnotatedType();
-        Stream<Annotated> places = Stream.concat(Stream.of(type), type.getMethods().stream().filter(InterceptedHandlers::isHandling));
+        Stream<Annotated> elements =
+            Stream.concat(Stream.of(type), type.getMethods().stream().filter(InterceptedHandlers::isHandlerMethod));
         if (canBeExtended(type.getJavaClass())
-            && places.flatMap(place -> place.getAnnotations().stream()).anyMatch(annotation -> intercepts(annotation, beans))) {
-            event.configureAnnotatedType().filterMethods(InterceptedHandlers::isHandling).forEach(method -> method.add(new Literal()));
+            && elements.flatMap(element -> element.getAnnotations().stream()).anyMatch(annotation -> intercepts(annotation, beans))) {
+            event.configureAnnotatedType().filterMethods(InterceptedHandlers::isHandlerMethod)
+                .forEach(method -> method.add(new InnermostLiteral()));
             isNeeded = true;
         }
     }
 
-    private static boolean isHandling(AnnotatedMethod<?> method) {
+    private static boolean isHandlerMethod(AnnotatedMethod<?> method) {
         int modifiers = method.getJavaMember().getModifiers();
         return METHODS.contains(method.getJavaMember().getName()) && Modifier.isPublic(modifiers) && !Modifier.isFinal(modifiers)
             && !method.isStatic();
@@ -88,7 +89,7 @@ public class InterceptedHandlers implements Extension {
 
     void addInterceptor(@Observes AfterBeanDiscovery discovery) {
         if (isNeeded) {
-            discovery.addBean(new Last());
+            discovery.addBean(new InnermostInterceptor());
         }
     }
 
@@ -97,14 +98,14 @@ public class InterceptedHandlers implements Extension {
     @interface Innermost {
     }
 
-    private static final class Literal extends AnnotationLiteral<Innermost> implements Innermost {
+    private static final class InnermostLiteral extends AnnotationLiteral<Innermost> implements Innermost {
         private static final long serialVersionUID = 1;
     }
 
-    /** It has no annotations, which would make a bean archive of {@code lockstep-api}. */
-    private static final class Last implements Interceptor<Last>, Prioritized {
+    /** Implements the SPI, because annotations would turn {@code lockstep-api} into a bean archive. */
+    private static final class InnermostInterceptor implements Interceptor<InnermostInterceptor>, Prioritized {
         @Override
-        public @Nullable Object intercept(InterceptionType type, Last instance, InvocationContext call) throws Exception {
+        public @Nullable Object intercept(InterceptionType type, InnermostInterceptor instance, InvocationContext call) throws Exception {
             try {
                 return call.proceed();
             } finally {
@@ -119,7 +120,7 @@ public class InterceptedHandlers implements Extension {
 
         @Override
         public Set<Annotation> getInterceptorBindings() {
-            return Set.of(new Literal());
+            return Set.of(new InnermostLiteral());
         }
 
         @Override
@@ -128,23 +129,23 @@ public class InterceptedHandlers implements Extension {
         }
 
         @Override
-        public Last create(CreationalContext<Last> creation) {
+        public InnermostInterceptor create(CreationalContext<InnermostInterceptor> creation) {
             return this;
         }
 
         @Override
-        public void destroy(Last instance, CreationalContext<Last> creation) {
+        public void destroy(InnermostInterceptor instance, CreationalContext<InnermostInterceptor> creation) {
             creation.release();
         }
 
         @Override
         public Class<?> getBeanClass() {
-            return Last.class;
+            return InnermostInterceptor.class;
         }
 
         @Override
         public Set<Type> getTypes() {
-            return Set.of(Last.class, Object.class);
+            return Set.of(InnermostInterceptor.class, Object.class);
         }
 
         @Override

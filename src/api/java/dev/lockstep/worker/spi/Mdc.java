@@ -43,11 +43,11 @@ public final class Mdc {
         return new Mdc(Stream.of(types).flatMap(type -> find(type).stream()).distinct().toList());
     }
 
-    private static Optional<Library> find(Class<?> user) {
+    private static Optional<Library> find(Class<?> caller) {
         try {
-            Class<?> mdc = Class.forName("org.slf4j.MDC", false, user.getClassLoader());
+            Class<?> mdc = Class.forName("org.slf4j.MDC", false, caller.getClassLoader());
             // without a provider, SLF4J would print a warning
-            if (System.getProperty("slf4j.provider") == null && PROVIDERS.stream().noneMatch(name -> sees(mdc, name))) {
+            if (System.getProperty("slf4j.provider") == null && PROVIDERS.stream().noneMatch(name -> hasResource(mdc, name))) {
                 return Optional.empty();
             }
             Library library = new Library(mdc.getMethod("getCopyOfContextMap"), mdc.getMethod("get", String.class),
@@ -59,7 +59,7 @@ public final class Mdc {
         }
     }
 
-    private static boolean sees(Class<?> type, String resource) {
+    private static boolean hasResource(Class<?> type, String resource) {
         return Objects.requireNonNullElseGet(type.getClassLoader(), ClassLoader::getSystemClassLoader).getResource(resource) != null;
     }
 
@@ -80,7 +80,7 @@ public final class Mdc {
         return entries;
     }
 
-    /** Runs code with further entries. Afterwards their keys have their earlier values again. */
+    /** Runs code with additional entries, and then restores the previous values of their keys. */
     public <T> T call(Map<String, String> entries, Supplier<T> code) {
         Deque<Runnable> undo = new ArrayDeque<>();
         for (Library library : libraries) {
@@ -108,7 +108,7 @@ public final class Mdc {
     private static @Nullable Object invoke(Method method, Object... arguments) {
         try {
             return method.invoke(null, arguments);
-        } catch (ReflectiveOperationException ofTheLibrary) {
+        } catch (ReflectiveOperationException loggingFailure) {
             // a broken log must not fail a job
             return null;
         }

@@ -9,8 +9,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the logging context of a handler's call. The call's failure is logged when observers and interceptors have cleared that context, or
- * on another thread.
+ * Keeps the logging context of a handler's call. The call's failure is logged after observers and interceptors have cleared that context,
+ * or on another thread.
  */
 @NullMarked
 public final class CallMdc {
@@ -20,15 +20,15 @@ public final class CallMdc {
     private final Message message;
     private final String group;
     private volatile Map<String, String> entries = Map.of();
-    /** Only the call's thread uses it. */
-    private int entered;
+    /** Counts the calls of {@link #record}, so that the innermost one wins. Only the call's thread uses it. */
+    private int recordings;
 
     public CallMdc(Message message, String group) {
         this.message = message;
         this.group = group;
     }
 
-    /** Calls the handler, and keeps its context: that of its beginning for a timeout, and then that of its end. */
+    /** Calls the handler, and copies its logging context twice: at the start, in case of a timeout, and at the end. */
     public <T> T around(Callable<T> handler) throws Exception {
         CURRENT.set(this);
         try {
@@ -38,19 +38,19 @@ public final class CallMdc {
         }
     }
 
-    /** For a handler that sets a context around a method of the application: that method's context is kept instead. */
+    /** For a framework's handler that sets a context around the application's method. That method's context is kept instead. */
     public static <T> T aroundMethod(Callable<T> method) throws Exception {
         CallMdc call = CURRENT.get();
         return call == null ? method.call() : call.record(method);
     }
 
     private <T> T record(Callable<T> code) throws Exception {
-        int own = ++entered;
+        int thisRecording = ++recordings;
         entries = MDC.copy();
         try {
             return code.call();
         } finally {
-            if (own == entered) {
+            if (thisRecording == recordings) {
                 entries = MDC.copy();
             }
         }

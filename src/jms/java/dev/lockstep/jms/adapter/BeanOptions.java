@@ -168,8 +168,11 @@ public class BeanOptions implements ActivationSpec {
         }
     }
 
-    /** The activation properties come first, as for OpenMQ. A definition without a namespace is in that of its component. */
-    void complete(PayaraBean bean) {
+    /**
+     * Adds what only Payara knows. Activation properties take precedence, as with OpenMQ. A name without a namespace may be in the
+     * component's.
+     */
+    void applyDefaultsOf(PayaraBean bean) {
         poolSize = bean.poolSize();
         if (lookup == null && name == null && !bean.destination().isEmpty()) {
             lookup = Stream.of(bean.destination(), "java:comp/env/" + bean.destination()).filter(one -> find(one).isPresent()).findFirst()

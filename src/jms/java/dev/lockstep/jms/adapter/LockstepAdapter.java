@@ -71,7 +71,7 @@ public class LockstepAdapter implements ResourceAdapter {
         BeanOptions options = (BeanOptions) spec;
         // WildFly activates the bean of a failed deployment again when it resumes or reloads
         if (!options.refused) {
-            PayaraBean.current().ifPresent(options::complete);
+            PayaraBean.current().ifPresent(options::applyDefaultsOf);
             BeanActivation bean = new BeanActivation(provider(), beans, options, maxSession);
             bean.begin();
             active.put(new Activation(beans, spec), bean);

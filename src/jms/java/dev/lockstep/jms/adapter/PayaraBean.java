@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record PayaraBean(String destination, int poolSize) {
-    /** The bean that this thread activates. Empty on another server. */
+    /** The bean that this thread is activating. Empty on any server but Payara. */
     static Optional<PayaraBean> current() {
         if (!PayaraServices.arePresent()) {
             return Optional.empty();

@@ -51,23 +51,23 @@ record PayaraDefinition(Object descriptor) {
         return text(descriptor, "getName");
     }
 
-    boolean isLocksteps() throws ReflectiveOperationException {
+    boolean usesLockstep() throws ReflectiveOperationException {
         return text(descriptor, "getResourceAdapter").equals(ADAPTER);
     }
 
-    /** What makes it a factory of another broker than the server's own, if anything does. */
+    /** The adapter or property that points it to a broker other than the server's own; empty if there is none. */
     Optional<String> otherBroker(OpenMqAddress own) throws ReflectiveOperationException {
         String adapter = text(descriptor, "getResourceAdapter");
         if (!adapter.isEmpty() && !adapter.equals("jmsra")) {
             return Optional.of("the adapter " + adapter);
         }
         Properties properties = properties();
-        return properties.stringPropertyNames().stream().filter(key -> own.isLeftBy(key, properties.getProperty(key))).findFirst()
+        return properties.stringPropertyNames().stream().filter(key -> own.differsFrom(key, properties.getProperty(key))).findFirst()
             .map(key -> key + "=" + properties.getProperty(key));
     }
 
-    /** Keeps the client id, and whether sessions join a transaction. All else is meant for OpenMQ or for a pool. */
-    void giveToLockstep() throws ReflectiveOperationException {
+    /** Keeps only the client id, and whether sessions join a transaction. The other properties are meant for OpenMQ or for a pool. */
+    void redirectToLockstep() throws ReflectiveOperationException {
         Properties properties = properties();
         // as Payara decides it for OpenMQ
         boolean joins = (Boolean) get(descriptor, "isTransactionSet") ? (Boolean) get(descriptor, "isTransactional")

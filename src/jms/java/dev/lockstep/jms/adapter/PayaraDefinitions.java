@@ -21,23 +21,23 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the connection factories that applications define to Lockstep, after Payara has read an application and before it runs any of it.
- * Payara would give them to OpenMQ, whichever adapter the message-driven beans have.
+ * Redirects the connection factories that applications define to Lockstep, after Payara has read an application and before it runs any of
+ * its code. Payara would create them for OpenMQ, whichever adapter the message-driven beans use.
  */
 @NullMarked
 final class PayaraDefinitions {
     /** The address of the server's own broker. {@code install-jms} sets it when it moves the factories of the server. */
-    private static final String REPLACES = "dev.lockstep.jms.replaces";
+    private static final String REPLACED_BROKER = "dev.lockstep.jms.replaces";
     private static final String DEFAULT_ADAPTER = "com.sun.enterprise.connectors.inbound.ramid";
     private static final String EVENTS = "org.glassfish.api.event.Events";
     private static final String LISTENER = "org.glassfish.api.event.EventListener";
     private static final String APPLICATION = "com.sun.enterprise.deployment.Application";
 
     /** The owner of each application's faults, by its name. */
-    private final Map<String, Object> faulty = new ConcurrentHashMap<>();
+    private final Map<String, Object> faultOwners = new ConcurrentHashMap<>();
     private @Nullable Object listener;
 
-    /** At a boot, Payara starts adapters before applications. Those that run already may have their factories. */
+    /** At boot, Payara starts adapters before applications. An application that already runs may have created its factories. */
     void start() {
         try {
             Class<?> type = Class.forName(LISTENER);
@@ -52,16 +52,16 @@ final class PayaraDefinitions {
                     default -> method.invoke(identity, arguments);
                 });
             call(find(EVENTS), "register", type, listener);
-            if (System.getProperty(REPLACES) != null) {
+            if (System.getProperty(REPLACED_BROKER) != null) {
                 reportRunning();
             }
         } catch (ReflectiveOperationException | RuntimeException e) {
-            fail("Payara", e);
+            reportFailure("Payara", e);
         }
     }
 
     void stop() {
-        faulty.keySet().forEach(this::forget);
+        faultOwners.keySet().forEach(this::withdrawFaults);
         try {
             if (listener != null) {
                 call(find(EVENTS), "unregister", Class.forName(LISTENER), listener);
@@ -80,38 +80,38 @@ final class PayaraDefinitions {
                 Object descriptor = call(deployment, "getModuleMetaData", Class.class, Class.forName(APPLICATION));
                 if (descriptor != null) {
                     application = text(descriptor, "getRegistrationName");
-                    adopt(application, descriptor);
+                    redirectFactories(application, descriptor);
                 }
             } else if (type.equals("Application_Unloaded")) {
-                forget(text(get(event, "hook"), "getName"));
+                withdrawFaults(text(get(event, "hook"), "getName"));
             }
         } catch (ReflectiveOperationException | RuntimeException e) {
-            fail(application, e);
+            reportFailure(application, e);
         }
     }
 
-    private static void adopt(String application, Object descriptor) throws ReflectiveOperationException {
+    private static void redirectFactories(String application, Object descriptor) throws ReflectiveOperationException {
         if (!PayaraDefinition.ADAPTER.equals(System.getProperty(DEFAULT_ADAPTER))) {
             return;
         }
-        boolean adopts = System.getProperty(REPLACES) != null;
+        boolean redirects = System.getProperty(REPLACED_BROKER) != null;
         Set<String> logged = new HashSet<>();
         for (PayaraDefinition definition : PayaraDefinition.in(descriptor)) {
-            if (definition.isLocksteps()) {
+            if (definition.usesLockstep()) {
                 continue;
             }
             Optional<String> other = definition.otherBroker(ownBroker());
             String outcome;
             if (other.isPresent()) {
                 outcome = "stays with its broker, because it has " + other.get();
-            } else if (adopts) {
-                definition.giveToLockstep();
+            } else if (redirects) {
+                definition.redirectToLockstep();
                 outcome = "is Lockstep's";
             } else {
                 outcome = "sends to OpenMQ, but message-driven beans read from Lockstep. To change that, run install-jms with --factories";
             }
             if (logged.add(definition.name())) {
-                Provider.LOG.log(other.isEmpty() && !adopts ? Level.WARNING : Level.INFO, "{0}: the connection factory {1} {2}",
+                Provider.LOG.log(other.isEmpty() && !redirects ? Level.WARNING : Level.INFO, "{0}: the connection factory {1} {2}",
                     application, definition.name(), outcome);
             }
         }
@@ -134,29 +134,29 @@ final class PayaraDefinitions {
     }
 
     private static OpenMqAddress ownBroker() {
-        return OpenMqAddress.of(System.getProperty(REPLACES, ""));
+        return OpenMqAddress.of(System.getProperty(REPLACED_BROKER, ""));
     }
 
-    private void fail(String application, Exception why) {
+    private void reportFailure(String application, Exception why) {
         Provider.LOG.log(Level.DEBUG, "the definitions of connection factories cannot be read or changed", why);
-        if (System.getProperty(REPLACES) != null) {
+        if (System.getProperty(REPLACED_BROKER) != null) {
             report(application, application + ": connection factories that applications define may still send to OpenMQ, because this"
                 + " version of Payara does not let Lockstep change them (" + why + "). Give");
         }
     }
 
-    /** The problem ends with the verb of the remedy. */
+    /** @param problem ends with the verb "give", which the appended remedy continues */
     private void report(String application, String problem) {
         String message = problem + " each definition the resourceAdapter " + PayaraDefinition.ADAPTER + " and transactional=false. Its"
             + " sessions then still join transactions, unless it has the property joinsTransactions=false";
-        Object owner = faulty.computeIfAbsent(application, any -> new Object());
+        Object owner = faultOwners.computeIfAbsent(application, any -> new Object());
         if (ApplicationFaults.report(owner, new Fault(Kind.CANNOT_START, application, null, message))) {
             Provider.LOG.log(Level.ERROR, message);
         }
     }
 
-    private void forget(String application) {
-        Object owner = faulty.remove(application);
+    private void withdrawFaults(String application) {
+        Object owner = faultOwners.remove(application);
         if (owner != null) {
             ApplicationFaults.withdraw(owner);
         }

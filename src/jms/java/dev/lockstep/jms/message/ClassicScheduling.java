@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 /** The properties with which applications of ActiveMQ Classic schedule a message. */
 @NullMarked
 final class ClassicScheduling {
-    /** As on that broker, consumers do not see it, so a forwarded message is not delayed again. */
+    /** As in ActiveMQ Classic, consumers do not see it, so a forwarded message is not delayed again. */
     static final String DELAY = "AMQ_SCHEDULED_DELAY";
 
     private static final System.Logger LOG = System.getLogger("dev.lockstep.jms");
@@ -23,19 +23,19 @@ final class ClassicScheduling {
     private ClassicScheduling() {
     }
 
-    /** That broker counts the time to live from the end of the delay. */
-    static Sending applyTo(Sending how, Message message) throws JMSException {
+    /** Applies the delay. As in ActiveMQ Classic, the time to live counts from the end of the delay. */
+    static Sending applyTo(Sending sending, Message message) throws JMSException {
         for (String name : IGNORED) {
             if (message.propertyExists(name)) {
                 warn("Lockstep ignores the property " + name + ", and delivers the message once. Use a schedule for a recurring message");
             }
         }
         long delay = message.propertyExists(DELAY) ? delayOf(message) : 0;
-        if (delay <= how.delay()) {
-            return how;
+        if (delay <= sending.delay()) {
+            return sending;
         }
-        long life = how.timeToLive() == 0 ? 0 : Math.min(how.timeToLive(), MAX_DELAY) + delay;
-        return new Sending(how.deliveryMode(), how.priority(), life, delay);
+        long timeToLive = sending.timeToLive() == 0 ? 0 : Math.min(sending.timeToLive(), MAX_DELAY) + delay;
+        return new Sending(sending.deliveryMode(), sending.priority(), timeToLive, delay);
     }
 
     private static long delayOf(Message message) throws JMSException {

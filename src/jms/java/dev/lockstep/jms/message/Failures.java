@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class Failures {
     private static final int MAX_CAUSES = 20;
     /** Payara loads all applications, and then starts them one by one. Between the two, it says this to a caller of an EJB. */
-    private static final String LOADED_BY_PAYARA = "Attempt to invoke when container is in Initializing";
+    private static final String NOT_STARTED_ON_PAYARA = "Attempt to invoke when container is in Initializing";
     private static final Map<Class<?>, Unchecked> UNCHECKED = Map.of(
         IllegalStateException.class, IllegalStateRuntimeException::new,
         InvalidClientIDException.class, InvalidClientIDRuntimeException::new,
@@ -83,7 +83,7 @@ public final class Failures {
 
     /** Whether a call has thrown this because Payara has loaded Lockstep, and is yet to start it. */
     public static boolean isBeforeStart(Throwable thrown) {
-        return LOADED_BY_PAYARA.equals(thrown.getMessage());
+        return NOT_STARTED_ON_PAYARA.equals(thrown.getMessage());
     }
 
     /** For what a call of Lockstep has thrown. The error code is Lockstep's. */

@@ -40,7 +40,7 @@ class OpenMqAddressTest {
         7676 | imqBrokerHostPort         | 7677                           | true
         7676 | UserName                  | other.example                  | false""")
     void anAddressLeadsToAnotherBroker(String port, String property, String value, boolean isOther) throws IOException {
-        assertEquals(isOther, OpenMqAddress.of("own.example:" + port).isLeftBy(property, value));
+        assertEquals(isOther, OpenMqAddress.of("own.example:" + port).differsFrom(property, value));
         assertEquals(isOther ? "other\tjms/a.b\t" + property + "=" + value + "\n" : "own\tjms/a.b\ttrue\t\n",
             ofScript(port, DOMAIN.formatted("jmsra", property, value)));
     }
