@@ -14,7 +14,7 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
 
-/** Warns once of each schedule that nobody declares any more, and that feeds a running listener. */
+/** Warns once about each schedule that no application declares any more, and that pushes to a running listener. */
 @NullMarked
 final class AbandonedScheduleWarning {
     private static final Log LOG = LogFactory.getLog(AbandonedScheduleWarning.class);

@@ -16,7 +16,7 @@ enum ConnectionState {
     private static final boolean HAS_DRIVER = ClassUtils.isPresent("org.postgresql.core.BaseConnection",
         ConnectionState.class.getClassLoader());
 
-    /** A connection that hides its driver is asked with a statement, and so is never idle. */
+    /** If the driver cannot be unwrapped, this runs a statement instead, and never returns {@code IDLE}. */
     static ConnectionState of(Connection connection) throws SQLException {
         if (HAS_DRIVER && connection.isWrapperFor(BaseConnection.class)) {
             TransactionState state = connection.unwrap(BaseConnection.class).getTransactionState();

@@ -16,21 +16,21 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Stands in for the connection holder of a finished transaction while its event listeners run. Spring reports neither the beginning of a
- * method that joins this transaction nor its failure to anybody but the holder.
+ * Stands in for the connection holder of a finished transaction while its event listeners run. Only the holder learns when a method joins
+ * this transaction, and when that method fails.
  */
 @NullMarked
 final class FinishedConnection extends ConnectionHolder {
     private final DataSource database;
     private final ConnectionHolder original;
-    private final ThreadTransactions.Watch transaction;
+    private final ThreadTransactions.Tracked transaction;
     private final boolean isOfJdbcManager;
     /** The outermost method that has declared a transaction. */
     private @Nullable JoinedMethod method;
     /** The transaction of that method if it is {@code NESTED}, which gets no synchronizations. */
     private @Nullable TransactionExecution nested;
 
-    private FinishedConnection(DataSource database, ConnectionHolder original, ThreadTransactions.Watch transaction) {
+    private FinishedConnection(DataSource database, ConnectionHolder original, ThreadTransactions.Tracked transaction) {
         super(Objects.requireNonNull(original.getConnectionHandle()));
         this.database = database;
         this.original = original;
@@ -43,7 +43,7 @@ final class FinishedConnection extends ConnectionHolder {
         }
     }
 
-    static void bind(DataSource database, ThreadTransactions.Watch transaction) {
+    static void bind(DataSource database, ThreadTransactions.Tracked transaction) {
         if (TransactionSynchronizationManager.getResource(database) instanceof ConnectionHolder original) {
             rebind(database, new FinishedConnection(database, original, transaction));
         }
@@ -54,13 +54,13 @@ final class FinishedConnection extends ConnectionHolder {
         TransactionSynchronizationManager.bindResource(database, holder);
     }
 
-    /** Those that are bound to this thread. */
+    /** All instances that are bound to this thread. */
     static Stream<FinishedConnection> all() {
         return TransactionSynchronizationManager.getResourceMap().values().stream()
             .filter(FinishedConnection.class::isInstance).map(FinishedConnection.class::cast).toList().stream();
     }
 
-    ThreadTransactions.Watch transaction() {
+    ThreadTransactions.Tracked transaction() {
         return transaction;
     }
 
@@ -70,7 +70,10 @@ final class FinishedConnection extends ConnectionHolder {
         return database;
     }
 
-    /** The running method that has declared a transaction. The finished transaction has no synchronizations left, so any are its. */
+    /**
+     * The running {@code @Transactional} method. The finished transaction has no synchronizations left, so active ones indicate such a
+     * method.
+     */
     Optional<JoinedMethod> method() {
         if (running().isEmpty() && TransactionSynchronizationManager.isSynchronizationActive()) {
             method = nextMethod().register();
@@ -129,7 +132,9 @@ final class FinishedConnection extends ConnectionHolder {
         return original.createSavepoint();
     }
 
-    /** The mark of an earlier failure must not undo a running method. One that fails itself gets an exception at its end. */
+    /**
+     * The rollback-only mark of an earlier failure must not undo a running method. A method that fails itself gets an exception at its end.
+     */
     @Override
     public boolean isRollbackOnly() {
         return method().isEmpty() && original.isRollbackOnly();

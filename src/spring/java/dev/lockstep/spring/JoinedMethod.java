@@ -26,23 +26,25 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
     private static final String SAVEPOINT = "lockstep_method";
     private static final String REMEDY = " Give the method a transaction of its own, with @Transactional(propagation = REQUIRES_NEW)";
 
-    /** How the connection was when the method first used it. */
-    private enum Start {
+    /** The state of the connection when the method first used it. */
+    private enum InitialState {
         UNUSED,
         /** Its statements commit at once, until it pushes. */
         AUTOCOMMIT,
-        EMPTY,
+        IDLE,
         /** A savepoint separates its SQL from earlier SQL. */
         SAVEPOINT,
-        /** It has earlier SQL, and its caller may have handed it the connection. */
+        /**
+         * The connection has earlier SQL, and no savepoint separates that, because the caller may have passed the connection to the method.
+         */
         MIXED
     }
 
     private final DataSource database;
     private final ConnectionHolder holder;
-    private final boolean followsPush;
-    private final Set<TransactionSynchronization> followers = new LinkedHashSet<>();
-    private Start start = Start.UNUSED;
+    private final boolean isAfterEarlierPush;
+    private final Set<TransactionSynchronization> synchronizations = new LinkedHashSet<>();
+    private InitialState initialState = InitialState.UNUSED;
     private boolean hasAutocommitted;
     private boolean hasPushed;
     private boolean isRollbackOnly;
@@ -50,9 +52,9 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
     private boolean hasEnded;
     private Runnable whenCommitted = () -> { };
 
-    /** @param followsPush whether an earlier method has pushed, which may be one that this method has called */
-    JoinedMethod(DataSource database, ConnectionHolder holder, boolean followsPush) {
-        this.followsPush = followsPush;
+    /** @param isAfterEarlierPush whether an earlier method has pushed, which may be one that this method has called */
+    JoinedMethod(DataSource database, ConnectionHolder holder, boolean isAfterEarlierPush) {
+        this.isAfterEarlierPush = isAfterEarlierPush;
         this.database = database;
         this.holder = holder;
     }
@@ -67,14 +69,14 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
     }
 
     boolean hasSeenPush() {
-        return hasPushed || followsPush;
+        return hasPushed || isAfterEarlierPush;
     }
 
     boolean isRollbackOnly() {
         return isRollbackOnly;
     }
 
-    /** A method has failed: this one, or one that it has called. That counts only if there is something to undo. */
+    /** Records that this method, or one that it has called, has failed. That matters only if there is something to undo. */
     void noteFailure() {
         Connection connection = holder.getConnection();
         isRollbackOnly = hasPushed || (!ConnectionState.isIdle(connection) && OpenConnectionRepository.hasUnfinishedWork(connection));
@@ -86,24 +88,24 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
 
     /** Called before each use of the connection by the application. */
     void noteSql() {
-        markStart();
-        hasAutocommitted |= start == Start.AUTOCOMMIT && !hasPushed;
+        recordInitialState();
+        hasAutocommitted |= initialState == InitialState.AUTOCOMMIT && !hasPushed;
     }
 
-    private void markStart() {
-        if (start != Start.UNUSED) {
+    private void recordInitialState() {
+        if (initialState != InitialState.UNUSED) {
             return;
         }
-        start = Start.MIXED;
+        initialState = InitialState.MIXED;
         try {
             Connection connection = holder.getConnection();
             if (connection.getAutoCommit()) {
-                start = Start.AUTOCOMMIT;
+                initialState = InitialState.AUTOCOMMIT;
             } else if (ConnectionState.of(connection) == ConnectionState.IDLE) {
-                start = Start.EMPTY;
+                initialState = InitialState.IDLE;
             } else if (!holder.isOpen() && ConnectionState.of(connection) == ConnectionState.OPEN) {
                 Savepoints.set(connection, SAVEPOINT);
-                start = Start.SAVEPOINT;
+                initialState = InitialState.SAVEPOINT;
             }
         } catch (SQLException e) {
             LOG.debug("The statement of the application will report this failure", e);
@@ -111,12 +113,12 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
     }
 
     void beginPush() {
-        markStart();
+        recordInitialState();
         if (hasPushed) {
             return;
         }
         hasPushed = true;
-        if (start == Start.AUTOCOMMIT) {
+        if (initialState == InitialState.AUTOCOMMIT) {
             try {
                 holder.getConnection().setAutoCommit(false);
             } catch (SQLException e) {
@@ -130,8 +132,8 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
     }
 
     /** Calls {@code beforeCommit} and {@code afterCompletion} for this method. Spring would not if it is {@code NESTED}. */
-    void add(TransactionSynchronization follower) {
-        followers.add(follower);
+    void add(TransactionSynchronization synchronization) {
+        synchronizations.add(synchronization);
     }
 
     @Override
@@ -139,11 +141,11 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
         return HIGHEST_PRECEDENCE;
     }
 
-    /** The exception is no {@code TransactionException}: after one of those, another manager would not roll back. */
+    /** Throws no {@code TransactionException}, because another manager would not roll back after one. */
     @Override
     public void beforeCommit(boolean readOnly) {
         isCompleting = true;
-        followers.forEach(follower -> follower.beforeCommit(readOnly));
+        synchronizations.forEach(synchronization -> synchronization.beforeCommit(readOnly));
         if (!hasPushed) {
             return;
         }
@@ -152,7 +154,7 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
             throw new InvalidDataAccessApiUsageException("the method was rolled back: a statement or a @Transactional method has failed,"
                 + " and its exception was caught. Rethrow it, or use REQUIRES_NEW for the part that may fail");
         }
-        if (JpaSession.hasLostChanges(database)) {
+        if (JpaSession.hasUnwritableChanges(database)) {
             throw new InvalidDataAccessApiUsageException("the method was rolled back: it has joined a finished transaction, which cannot"
                 + " write the JPA changes that it or an event listener has made." + REMEDY);
         }
@@ -179,7 +181,7 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
         }
     }
 
-    /** One that was first used in an {@code afterCommit} callback gets only this call. */
+    /** A method that first used the connection in an {@code afterCommit} callback gets only this callback. */
     @Override
     public void afterCompletion(int status) {
         if (hasEnded) {
@@ -200,7 +202,7 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
         if (hasPushed) {
             end(STATUS_COMMITTED, Connection::commit);
             whenCommitted.run();
-        } else if (followsPush && !isRollbackOnly && hasOwnTransaction()) {
+        } else if (isAfterEarlierPush && !isRollbackOnly && hasOwnTransaction()) {
             end(STATUS_COMMITTED, Connection::commit);
         }
     }
@@ -212,10 +214,10 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
             return;
         }
         if (hasPushed) {
-            JpaSession.dropLostChanges(database);
+            JpaSession.dropUnwritableChanges(database);
         }
         end(STATUS_ROLLED_BACK, connection -> {
-            if (start != Start.SAVEPOINT) {
+            if (initialState != InitialState.SAVEPOINT) {
                 connection.rollback();
                 return;
             }
@@ -224,7 +226,7 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
                 connection.commit();
             }
         });
-        if (start == Start.MIXED) {
+        if (initialState == InitialState.MIXED) {
             LOG.warn("A method that an event listener calls has failed. Its rollback has also undone the listener's earlier SQL." + REMEDY);
         } else if (hasAutocommitted) {
             LOG.warn("A method that an event listener calls has failed, and its pushes are undone. Its SQL before the first push stays,"
@@ -233,22 +235,22 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
     }
 
     private boolean hasOwnTransaction() {
-        return start == Start.EMPTY || start == Start.SAVEPOINT;
+        return initialState == InitialState.IDLE || initialState == InitialState.SAVEPOINT;
     }
 
-    private interface Ending {
+    private interface Completion {
         void apply(Connection connection) throws SQLException;
     }
 
-    private void end(int success, Ending ending) {
+    private void end(int success, Completion completion) {
         Connection connection = holder.getConnection();
         int status = STATUS_UNKNOWN;
         try {
             try {
-                ending.apply(connection);
+                completion.apply(connection);
                 status = success;
             } finally {
-                if (start == Start.AUTOCOMMIT && !connection.isClosed()) {
+                if (initialState == InitialState.AUTOCOMMIT && !connection.isClosed()) {
                     // after a failure, switching autocommit on would commit what is left
                     connection.rollback();
                     connection.setAutoCommit(true);
@@ -257,8 +259,8 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
         } catch (SQLException e) {
             throw new UncategorizedSQLException(success == STATUS_COMMITTED ? "commit" : "rollback", null, e);
         } finally {
-            for (TransactionSynchronization follower : followers) {
-                follower.afterCompletion(status);
+            for (TransactionSynchronization synchronization : synchronizations) {
+                synchronization.afterCompletion(status);
             }
         }
     }

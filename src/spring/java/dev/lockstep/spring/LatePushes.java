@@ -21,9 +21,12 @@ final class LatePushes implements TransactionSynchronization {
         this.database = database;
     }
 
-    /** Called after each push in a {@link PushContext.Unwatched} transaction, where only the missed callbacks show that it was late. */
+    /**
+     * Called after each push in a {@link PushContext.Unwatched} transaction, where only missing callbacks show that it came after the
+     * commit.
+     */
     static void watch(DataSource database) {
-        if (!ThreadTransactions.isCurrentWatched() && TransactionSynchronizationManager.getSynchronizations().stream()
+        if (!ThreadTransactions.isCurrentTracked() && TransactionSynchronizationManager.getSynchronizations().stream()
                 .noneMatch(one -> one instanceof LatePushes known && !known.wasInTime)) {
             TransactionSynchronizationManager.registerSynchronization(new LatePushes(database));
         }
@@ -39,7 +42,7 @@ final class LatePushes implements TransactionSynchronization {
     }
 
     static void warnOfLostEntities(DataSource database) {
-        if (JpaSession.hasLostChanges(database)) {
+        if (JpaSession.hasUnwritableChanges(database)) {
             LOG.warn("An event listener or a callback has pushed after its transaction, and holds JPA changes that it cannot write."
                 + " The message is stored without them. Use @Transactional(propagation = REQUIRES_NEW)");
         }

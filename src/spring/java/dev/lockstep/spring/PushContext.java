@@ -9,23 +9,25 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.SimpleConnectionHandle;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Where this thread's transaction on a data source stands, and so who would commit a push. */
+/** The state of this thread's transaction on a data source, which decides who commits a push. */
 @NullMarked
 sealed interface PushContext {
-    /** Nobody would, so a push is refused. */
+    /** Nothing would commit it, so a push is refused. */
     record None() implements PushContext {
     }
 
-    /** A transaction manager commits the push. In an {@code afterCommit} callback, the watch does, together with the callback's SQL. */
-    record Managed(ThreadTransactions.Watch transaction) implements PushContext {
+    /**
+     * A transaction manager commits the push. In an {@code afterCommit} callback, {@link ThreadTransactions} does, with the callback's SQL.
+     */
+    record Managed(ThreadTransactions.Tracked transaction) implements PushContext {
     }
 
     /** The same for a manager that reports nothing to the starter, because it is no bean. */
-    record Unwatched() implements PushContext {
+    record Untracked() implements PushContext {
     }
 
-    /** An event listener of a finished transaction has declared no other, so its push commits by itself. */
-    record Alone(ThreadTransactions.Watch transaction) implements PushContext {
+    /** The push comes from an event listener of a finished transaction, outside any new one, so it commits by itself. */
+    record SelfCommitting(ThreadTransactions.Tracked transaction) implements PushContext {
     }
 
     /** A method has joined a finished transaction, so its pushes commit when it ends. */
@@ -34,14 +36,14 @@ sealed interface PushContext {
 
     /** Whether the push is part of a transaction that Spring has begun. */
     default boolean hasManager() {
-        return this instanceof Managed || this instanceof Unwatched;
+        return this instanceof Managed || this instanceof Untracked;
     }
 
     static PushContext of(DataSource database) {
         Object bound = TransactionSynchronizationManager.getResource(database);
         if (bound instanceof FinishedConnection finished) {
             return finished.transaction().isReadOnly() ? new None()
-                : finished.method().<PushContext>map(Joined::new).orElseGet(() -> new Alone(finished.transaction()));
+                : finished.method().<PushContext>map(Joined::new).orElseGet(() -> new SelfCommitting(finished.transaction()));
         }
         if (!(bound instanceof ConnectionHolder holder) || !TransactionSynchronizationManager.isActualTransactionActive()
                 || !TransactionSynchronizationManager.isSynchronizationActive()) {
@@ -49,7 +51,7 @@ sealed interface PushContext {
         }
         return ThreadTransactions.owning(holder)
             .<PushContext>map(transaction -> transaction.hasCommitted() && hasAutocommit(database) ? new None() : new Managed(transaction))
-            .orElseGet(() -> isOfAManager(database, holder) ? new Unwatched() : new None());
+            .orElseGet(() -> isOfAManager(database, holder) ? new Untracked() : new None());
     }
 
     /** JPA switches the pool's autocommit on again before the callbacks, so their SQL and their pushes cannot commit together. */
@@ -63,7 +65,7 @@ sealed interface PushContext {
         return isOfJpa || hasJdbcTransaction(database) || ThreadTransactions.isInJta();
     }
 
-    /** Only a transaction manager can read this from a holder. */
+    /** Subclasses a transaction manager, because only that can read this from a connection holder. */
     static boolean hasJdbcTransaction(DataSource database) {
         return new DataSourceTransactionManager(database) {
             boolean hasTransaction() {

@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import org.jspecify.annotations.NullMarked;
 
-/** Savepoints in plain SQL, because some pools miss an open transaction after those of JDBC. */
+/** Sets savepoints in plain SQL, because some pools lose track of an open transaction after JDBC's savepoint methods. */
 @NullMarked
 final class Savepoints {
     private Savepoints() {
