@@ -37,7 +37,7 @@ final class ServerCommand {
     /** Those of the user's options that go on the command line. */
     private final List<String> passedOptions;
     private final List<String> allOptions;
-    private final UsersOptions usersOptions;
+    private final UserJvmOptions userOptions;
     private final Settings settings;
     private final int portOffset;
     private final List<String> options = new ArrayList<>(List.of(
@@ -59,8 +59,8 @@ final class ServerCommand {
         variable("SERVER_LAST_OPTIONS").ifPresent(last -> environment.put("_JAVA_OPTIONS", last));
         passedOptions = optionsIn("SERVER_TOOL_OPTIONS", "JAVA_OPTS");
         List<String> given = optionsIn("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "SERVER_TOOL_OPTIONS", "JAVA_OPTS", "_JAVA_OPTIONS");
-        usersOptions = new UsersOptions(given);
-        List<String> sizing = variable("JAVA_OPTS").isPresent() ? List.of() : usersOptions.complement(defaultSizing());
+        userOptions = new UserJvmOptions(given);
+        List<String> sizing = variable("JAVA_OPTS").isPresent() ? List.of() : userOptions.remainingDefaults(defaultSizing());
         allOptions = Stream.concat(sizing.stream(), given.stream()).toList();
         Map<String, String> values = new HashMap<>(environment);
         Stream.concat(allOptions.stream(), arguments.stream())
@@ -98,17 +98,17 @@ final class ServerCommand {
     }
 
     private List<String> optionsIn(String... variables) {
-        return Stream.of(variables).flatMap(name -> UsersOptions.words(environment.getOrDefault(name, "")).stream()).toList();
+        return Stream.of(variables).flatMap(name -> UserJvmOptions.words(environment.getOrDefault(name, "")).stream()).toList();
     }
 
     private List<String> defaultSizing() {
-        return UsersOptions.words(variable("JBOSS_JAVA_SIZING").orElse(SIZING));
+        return UserJvmOptions.words(variable("JBOSS_JAVA_SIZING").orElse(SIZING));
     }
 
     /** Names the defaults that {@code JAVA_OPTS} drops without a substitute. It quotes none of the user's options, which may be secret. */
     Optional<String> sizingWarning() {
         List<String> lost = Stream.of(HEAP_LIMIT, OUT_OF_MEMORY)
-            .filter(kind -> variable("JAVA_OPTS").isPresent() && !usersOptions.has(kind))
+            .filter(kind -> variable("JAVA_OPTS").isPresent() && !userOptions.has(kind))
             .flatMap(kind -> defaultSizing().stream().filter(kind.asPredicate())).toList();
         return lost.isEmpty() ? Optional.empty() : Optional.of("JAVA_OPTS replaces " + String.join(" ", lost)
             + ". Repeat that there, or add your options with JAVA_TOOL_OPTIONS instead (docs/install.md)");
@@ -175,8 +175,8 @@ final class ServerCommand {
         List<String> line = new ArrayList<>(StandaloneCommandBuilder.of(home).setJavaOptions(List.of()).setBaseDirectory(folder)
             .addModuleDir(LoginModule.write(folder).toString()).build());
         line.addAll(1, passedOptions);
-        line.addAll(1, usersOptions.complement(options));
-        line.addAll(1, usersOptions.complement(List.of("-Djava.io.tmpdir=" + Files.createDirectories(folder.resolve("tmp")))));
+        line.addAll(1, userOptions.remainingDefaults(options));
+        line.addAll(1, userOptions.remainingDefaults(List.of("-Djava.io.tmpdir=" + Files.createDirectories(folder.resolve("tmp")))));
         line.add(1, "-D" + StopNotice.FOLDER + "=" + folder);
         // otherwise calls during the start would wait instead of getting an error that says to retry
         line.add("--graceful-startup=false");

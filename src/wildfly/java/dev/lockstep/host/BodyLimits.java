@@ -10,22 +10,22 @@ import org.jspecify.annotations.Nullable;
 record BodyLimits(Limit general, Limit json) {
     static final String TOO_LONG = "The body is longer than ";
     private static final long DEFAULT = 64L << 20;
-    /** That of a stock listener. */
-    private static final long LEAST_FOR_JSON = 10L << 20;
-    private static final int HEAP_PER_JSON = 64;
+    /** The limit of a stock WildFly's listener. */
+    private static final long MIN_JSON_BYTES = 10L << 20;
+    private static final int HEAP_TO_JSON_RATIO = 64;
 
-    /** @param setting that raises it */
+    /** @param setting the variable that raises the limit */
     record Limit(long bytes, String setting) {
         String refusal() {
             return TOO_LONG + bytes + " bytes (" + setting + ")";
         }
     }
 
-    /** A setting is empty if the operator has not made it. An invalid one counts the same: Lockstep reports it when it starts. */
+    /** A setting is empty if the operator has not set it. An invalid one counts the same: Lockstep reports it when it starts. */
     static BodyLimits of(String generalSetting, String jsonSetting, long heap) {
         OptionalLong chosen = parse(generalSetting);
         Limit general = new Limit(chosen.orElse(DEFAULT), "LOCKSTEP_APPLICATION_MAX_BODY_BYTES");
-        long json = parse(jsonSetting).orElse(chosen.orElse(Math.max(LEAST_FOR_JSON, heap / HEAP_PER_JSON)));
+        long json = parse(jsonSetting).orElse(chosen.orElse(Math.max(MIN_JSON_BYTES, heap / HEAP_TO_JSON_RATIO)));
         return new BodyLimits(general, json < general.bytes() ? new Limit(json, "LOCKSTEP_APPLICATION_MAX_JSON_BYTES") : general);
     }
 

@@ -4,7 +4,7 @@ import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
 import org.jspecify.annotations.NullMarked;
 
-/** The filter {@code lockstep-contexts}, which existing configurations name. {@link RequestDecoder} has done its work before. */
+/** Does nothing. Existing configurations name it as the filter {@code lockstep-contexts}, whose work {@link RequestDecoder} now does. */
 @NullMarked
 public final class ContextRouter implements HttpHandler {
     private final HttpHandler next;

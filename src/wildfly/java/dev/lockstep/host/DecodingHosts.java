@@ -24,7 +24,7 @@ final class DecodingHosts implements Service, UndertowEventListener {
 
     private final Supplier<UndertowService> undertow;
     /** A host keeps its filters when it starts again. */
-    private final Set<Host> decoding = Collections.newSetFromMap(new WeakHashMap<>());
+    private final Set<Host> hostsWithDecoder = Collections.newSetFromMap(new WeakHashMap<>());
 
     private DecodingHosts(Supplier<UndertowService> undertow) {
         this.undertow = undertow;
@@ -41,7 +41,7 @@ final class DecodingHosts implements Service, UndertowEventListener {
     @Override
     public void start(StartContext context) {
         undertow.get().registerListener(this);
-        coverAll();
+        addDecoders();
     }
 
     @Override
@@ -49,19 +49,19 @@ final class DecodingHosts implements Service, UndertowEventListener {
         undertow.get().unregisterListener(this);
     }
 
-    /** WildFly reports no start of a host, but that of its locations. */
+    /** WildFly does not report the start of a host, only that of its locations. */
     @Override
     public void onDeploymentStart(String location, Host host) {
-        coverAll();
+        addDecoders();
     }
 
     /** To be called before an application gets requests. */
-    synchronized void coverAll() {
+    synchronized void addDecoders() {
         undertow.get().getServers().stream().filter(server -> server.getName().equals(SharedListener.SERVER))
-            .flatMap(server -> server.getHosts().stream()).filter(decoding::add).forEach(DecodingHosts::cover);
+            .flatMap(server -> server.getHosts().stream()).filter(hostsWithDecoder::add).forEach(DecodingHosts::addDecoder);
     }
 
-    private static void cover(Host host) {
+    private static void addDecoder(Host host) {
         // the host builds its handlers under this lock, and would keep those that it is building
         synchronized (host) {
             host.addFilter(new UndertowFilter() {

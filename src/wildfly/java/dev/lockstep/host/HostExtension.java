@@ -98,8 +98,8 @@ public class HostExtension implements Extension {
     }
 
     private static BodyLimits bodyLimits(OperationContext context, ModelNode model) throws OperationFailedException {
-        boolean isOfTheScript = model.get(MAX_BODY.getName()).asString().equals("${" + MAX_BODY_SETTING + ":67108864}");
-        String general = isOfTheScript ? setting(context, MAX_BODY_SETTING) : MAX_BODY.resolveModelAttribute(context, model).asString();
+        boolean isDefault = model.get(MAX_BODY.getName()).asString().equals("${" + MAX_BODY_SETTING + ":67108864}");
+        String general = isDefault ? setting(context, MAX_BODY_SETTING) : MAX_BODY.resolveModelAttribute(context, model).asString();
         return BodyLimits.of(general, setting(context, "lockstep.application.max-json-bytes"), Runtime.getRuntime().maxMemory());
     }
 

@@ -16,7 +16,7 @@ import org.jboss.metadata.ear.jboss.JBossAppMetaData;
 import org.jspecify.annotations.NullMarked;
 import org.wildfly.extension.undertow.deployment.UndertowAttachments;
 
-/** Finds a WAR that protects itself, and that WildFly would nevertheless serve to everybody. */
+/** Finds a WAR that declares security constraints or a login, which WildFly would ignore, serving it to everybody. */
 @NullMarked
 final class IgnoredSecurity implements DeploymentUnitProcessor {
     private static final System.Logger LOG = System.getLogger(IgnoredSecurity.class.getName());

@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
  * Tells from an application's content whether it uses the server's Jakarta Messaging.
  *
  * @param classes all its classes
- * @param ownClasses those outside its libraries. Many a library can work with the API, and does not need it
+ * @param ownClasses those outside its libraries. Many libraries can use the API, but do not need it
  * @param descriptors the texts of its deployment descriptors
  */
 @NullMarked
@@ -28,12 +28,12 @@ record MessagingUse(IndexView classes, IndexView ownClasses, List<String> descri
         Pattern.compile("-type>\\s*jakarta\\.jms\\.|<(\\w+:)?(jms-destination|jms-connection-factory|messaging-deployment)[\\s>]");
 
     boolean needsTheServer() {
-        return hasBeans() || !producesContext() && (describes(RESOURCE) || injectsResources() || injectsServersContext()
+        return hasBeans() || !producesContext() && (descriptorsMatch(RESOURCE) || injectsResources() || injectsServersContext()
             || !hasClient() && (definesResources() || callsTheApi()));
     }
 
     private boolean hasBeans() {
-        return annotated("jakarta.ejb.MessageDriven").findAny().isPresent() || describes(BEAN);
+        return annotated("jakarta.ejb.MessageDriven").findAny().isPresent() || descriptorsMatch(BEAN);
     }
 
     private boolean producesContext() {
@@ -69,12 +69,12 @@ record MessagingUse(IndexView classes, IndexView ownClasses, List<String> descri
         return classes.getClassByName(API + "ConnectionFactory") != null;
     }
 
-    /** The API alone is packed by mistake, and a factory alone is a wrapper such as Spring's. */
+    /** Whether it brings its own JMS client. The API alone is a packaging mistake, and a factory alone is a wrapper such as Spring's. */
     private boolean hasClient() {
         return hasApi() && FACTORIES.stream().anyMatch(name -> !classes.getAllKnownImplementors(API + name).isEmpty());
     }
 
-    private boolean describes(Pattern element) {
+    private boolean descriptorsMatch(Pattern element) {
         return descriptors.stream().map(text -> COMMENT.matcher(text).replaceAll("")).anyMatch(element.asPredicate());
     }
 

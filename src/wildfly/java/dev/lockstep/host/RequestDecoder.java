@@ -40,22 +40,22 @@ final class RequestDecoder implements HttpHandler {
         }
     }
 
-    /** Starts from the request's path. The server has made the relative one canonical before it was decoded, which gives another. */
+    /** Starts from the request path. The relative path is of no use, because the server has made it canonical before it was decoded. */
     private void decode(HttpServerExchange exchange) throws Exception {
         String sent = exchange.getRequestPath();
         String path = Urls.decodeSentPath(sent);
         String canonical = CanonicalPathUtils.canonicalize(path);
-        String withNames = Urls.decodeSentPath(CanonicalPathUtils.canonicalize(sent));
+        String withEncodedDots = Urls.decodeSentPath(CanonicalPathUtils.canonicalize(sent));
         String uri = escape(exchange.getRequestURI());
         String query = escape(exchange.getQueryString());
-        boolean isSameForAll = withNames.equals(canonical) && uri.equals(exchange.getRequestURI())
+        boolean isUnambiguous = withEncodedDots.equals(canonical) && uri.equals(exchange.getRequestURI())
             && query.equals(exchange.getQueryString());
-        Destination destination = isSameForAll ? Destination.OTHER : Destination.of(host, canonical);
+        RequestTarget target = isUnambiguous ? RequestTarget.OTHER : RequestTarget.of(host, canonical);
 
-        if (destination != Destination.OTHER && Destination.of(host, withNames) == Destination.LOCKSTEP) {
-            exchange.setRelativePath(withNames);
-        } else if (destination == Destination.LOCKSTEP) {
-            // its routes would read another path than the filters
+        if (target != RequestTarget.OTHER && RequestTarget.of(host, withEncodedDots) == RequestTarget.LOCKSTEP) {
+            exchange.setRelativePath(withEncodedDots);
+        } else if (target == RequestTarget.LOCKSTEP) {
+            // Lockstep's routes would see a different path than the filters
             exchange.setStatusCode(StatusCodes.NOT_FOUND);
             return;
         } else {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 /** Decodes the parameters that a rule has rewritten a request to. Undertow parses them by the settings of the listener. */
 @NullMarked
 final class RewriteDecoder implements HttpHandler {
-    /** The values that are decoded. A rewrite replaces them, even with equal ones. */
+    /** The parameter values that are decoded already. They are compared by identity, because a rewrite may set equal ones. */
     private static final AttachmentKey<Map<String, Deque<String>>> DECODED = AttachmentKey.create(Map.class);
 
     private final HttpHandler next;
@@ -30,13 +30,13 @@ final class RewriteDecoder implements HttpHandler {
         exchange.putAttachment(DECODED, new HashMap<>(exchange.getQueryParameters()));
     }
 
-    /** The same rule of an undertow-handlers.conf, whose result the next rule sees decoded. */
-    static PredicatedHandler behind(PredicatedHandler rule) {
+    /** Wraps a rule of an undertow-handlers.conf, so that the next rule sees its result decoded. */
+    static PredicatedHandler decoding(PredicatedHandler rule) {
         HandlerWrapper otherwise = rule.getElseHandler();
-        return new PredicatedHandler(rule.getPredicate(), behind(rule.getHandler()), otherwise == null ? null : behind(otherwise));
+        return new PredicatedHandler(rule.getPredicate(), decoding(rule.getHandler()), otherwise == null ? null : decoding(otherwise));
     }
 
-    private static HandlerWrapper behind(HandlerWrapper handler) {
+    private static HandlerWrapper decoding(HandlerWrapper handler) {
         return next -> handler.wrap(new RewriteDecoder(next));
     }
 

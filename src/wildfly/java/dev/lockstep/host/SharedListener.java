@@ -45,11 +45,11 @@ final class SharedListener implements DeploymentUnitProcessor {
         List<PredicatedHandler> rules = unit.getAttachment(UndertowHandlersDeploymentProcessor.PREDICATED_HANDLERS);
         if (rules != null) {
             unit.putAttachment(UndertowHandlersDeploymentProcessor.PREDICATED_HANDLERS,
-                rules.stream().map(RewriteDecoder::behind).toList());
+                rules.stream().map(RewriteDecoder::decoding).toList());
         }
         unit.addToAttachmentList(UndertowAttachments.UNDERTOW_SERVLET_EXTENSIONS, (deployment, context) -> {
             ServletContextImpl undertow = (ServletContextImpl) context;
-            hosts.coverAll();
+            hosts.addDecoders();
             wrap(deployment, undertow);
             deployment.addInnerHandlerChainWrapper(servlets -> new DispatchDecoder(servlets, undertow.getDeployment()));
         });
@@ -69,10 +69,10 @@ final class SharedListener implements DeploymentUnitProcessor {
                     application.handleRequest(exchange);
                 } else if (Urls.areUndecoded(exchange) && !DispatchDecoder.hasBegun(exchange)) {
                     // it has waited for the server's start, behind handlers that were built before the host had its decoder
-                    sayStarting(exchange);
+                    respondStarting(exchange);
                 } else if (surroundsLockstep && exchange.getRequestPath().startsWith(lockstepRoot + "/")) {
                     // Lockstep is not deployed yet, and its clients would take the application's 404 as final
-                    sayStarting(exchange);
+                    respondStarting(exchange);
                 } else {
                     likeStock.handleRequest(exchange);
                 }
@@ -80,7 +80,7 @@ final class SharedListener implements DeploymentUnitProcessor {
         });
     }
 
-    private static void sayStarting(HttpServerExchange exchange) throws IOException {
+    private static void respondStarting(HttpServerExchange exchange) throws IOException {
         exchange.setStatusCode(StatusCodes.SERVICE_UNAVAILABLE).getResponseHeaders().put(Headers.RETRY_AFTER, 2)
             .put(Headers.CONTENT_TYPE, "application/json");
         exchange.getResponseSender().send(Files.readString(STARTING));

@@ -78,7 +78,7 @@ final class BrokerCheck {
 
     private void move(Switch.Move move) {
         Factory factory = move.factory();
-        findings.add(Finding.note(String.join(", ", move.names()) + " will stand for " + factory.successor() + ". Artemis' factory "
+        findings.add(Finding.note(String.join(", ", move.names()) + " will stand for " + factory.replacement() + ". Artemis' factory "
             + factory.name() + " gets the name " + move.newName() + "."));
         if (!factory.clientId().isEmpty() && change.isDefault(factory)) {
             findings.add(Finding.warning("The client id " + factory.clientId() + " of " + factory.name() + " is not taken over by beans"

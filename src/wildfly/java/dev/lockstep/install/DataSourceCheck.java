@@ -16,8 +16,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class DataSourceCheck {
     private static final Pattern POSTGRESQL = Pattern.compile("jdbc:postgresql://([^/?]*)/([^?]*).*");
-    private static final int USUAL_POOL = 20;
-    private static final int LARGEST_POOL = 1000;
+    private static final int DEFAULT_POOL_SIZE = 20;
+    private static final int MAX_POOL_SIZE = 1000;
 
     private final Survey survey;
     private final List<String> joining;
@@ -44,7 +44,7 @@ final class DataSourceCheck {
      */
     Optional<Finding> ofSharedPool(int reserved) {
         int replaced = joining.stream().filter(name -> !isLocksteps(name)).flatMap(name -> survey.dataSource(name).stream())
-            .mapToInt(source -> source.number("max-pool-size", USUAL_POOL)).sum();
+            .mapToInt(source -> source.number("max-pool-size", DEFAULT_POOL_SIZE)).sum();
         boolean isShared = !joining.isEmpty() || survey.jmsApplications().stream().anyMatch(one -> usedBy(one).contains(Jndi.DATA_SOURCE));
         int safe = Math.max(replaced, survey.requestThreads() + reserved);
         int pool = survey.settings().poolMax();
@@ -54,8 +54,8 @@ final class DataSourceCheck {
         return Optional.of(Finding.warning("Lockstep's pool has " + pool + " connections"
             + (replaced > pool ? " in the place of " + replaced : "") + ", and the server runs up to " + survey.requestThreads()
             + " requests at once. A send in REQUIRES_NEW, or outside a transaction, takes a second connection while your code holds one."
-            + " Under load, such sends can exhaust the pool and fail.", safe > LARGEST_POOL
-            ? "Keep task-max-threads of the subsystem io " + reserved + " below LOCKSTEP_POOL_MAX, which is at most " + LARGEST_POOL + "."
+            + " Under load, such sends can exhaust the pool and fail.", safe > MAX_POOL_SIZE
+            ? "Keep task-max-threads of the subsystem io " + reserved + " below LOCKSTEP_POOL_MAX, which is at most " + MAX_POOL_SIZE + "."
             : "Start the server with LOCKSTEP_POOL_MAX=" + safe + " or more, and see that PostgreSQL's max_connections allows it."
                 + (safe > replaced ? " A lower task-max-threads in the subsystem io needs fewer." : "")));
     }

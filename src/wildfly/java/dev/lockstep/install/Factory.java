@@ -44,7 +44,7 @@ record Factory(Model model, boolean isPooled, Set<String> brokers) {
     }
 
     /** The factory that gets the names of this one. For a client id, the switch adds one. */
-    String successor() {
+    String replacement() {
         return clientId().isEmpty() ? counterpart() : Jndi.ADDED_FACTORIES + name();
     }
 

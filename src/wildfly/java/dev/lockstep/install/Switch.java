@@ -122,21 +122,21 @@ final class Switch {
             write(factory.model(), "consumer-window-size", new ModelNode(0));
         }
         if (!factory.clientId().isEmpty()) {
-            addSuccessor(factory);
+            addReplacement(factory);
         }
-        names.stream().filter(name -> !survey.isLockstepFactory(name)).forEach(name -> bind(name, factory.successor()));
+        names.stream().filter(name -> !survey.isLockstepFactory(name)).forEach(name -> bind(name, factory.replacement()));
         moves.add(new Move(factory, names, newName));
     }
 
-    private void addSuccessor(Factory factory) {
-        Model successor = survey.adapter().at("connection-definitions", "lockstep-for-" + factory.name());
-        ModelNode add = successor.operation("add");
+    private void addReplacement(Factory factory) {
+        Model replacement = survey.adapter().at("connection-definitions", "lockstep-for-" + factory.name());
+        ModelNode add = replacement.operation("add");
         add.get("class-name").set("dev.lockstep.jms.adapter.ServerConnections");
-        add.get("jndi-name").set(factory.successor());
+        add.get("jndi-name").set(factory.replacement());
         changes.add(add);
-        addProperty(successor, "clientId", survey.written().at(factory.model().address()).value("client-id"));
-        addProperty(successor, "joinsTransactions", new ModelNode(Boolean.toString(factory.counterpart().equals(Jndi.FACTORY))));
-        undoing.add(0, successor.operation("remove"));
+        addProperty(replacement, "clientId", survey.written().at(factory.model().address()).value("client-id"));
+        addProperty(replacement, "joinsTransactions", new ModelNode(Boolean.toString(factory.counterpart().equals(Jndi.FACTORY))));
+        undoing.add(0, replacement.operation("remove"));
     }
 
     private void addProperty(Model factory, String name, ModelNode value) {

@@ -11,7 +11,7 @@ import org.jboss.msc.service.ServiceBuilder;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** A resource that the adapter's connection factory makes once that is there. So this module needs no class of the adapter. */
+/** A resource that is created by the adapter's connection factory once that is available, so this module needs no class of the adapter. */
 @NullMarked
 @SuppressWarnings({"deprecation", "removal"})
 final class AdapterSource extends InjectionSource {
@@ -21,21 +21,21 @@ final class AdapterSource extends InjectionSource {
     private final Resource resource;
 
     private interface Resource {
-        Object madeBy(ConnectionFactory factory);
+        Object create(ConnectionFactory factory);
     }
 
     private record Destination(String name, boolean isTopic) implements Resource {
         @Override
-        public Object madeBy(ConnectionFactory factory) {
+        public Object create(ConnectionFactory factory) {
             try (JMSContext session = factory.createContext()) {
                 return isTopic ? session.createTopic(name) : session.createQueue(name);
             }
         }
     }
 
-    private record IdentifiedFactory(String clientId) implements Resource {
+    private record FactoryWithClientId(String clientId) implements Resource {
         @Override
-        public Object madeBy(ConnectionFactory factory) {
+        public Object create(ConnectionFactory factory) {
             try {
                 return factory.getClass().getMethod("withClientId", String.class).invoke(factory, clientId);
             } catch (ReflectiveOperationException e) {
@@ -54,7 +54,7 @@ final class AdapterSource extends InjectionSource {
     }
 
     static AdapterSource withClientId(String factoryName, String clientId) {
-        return new AdapterSource(factoryName, new IdentifiedFactory(clientId));
+        return new AdapterSource(factoryName, new FactoryWithClientId(clientId));
     }
 
     @Override
@@ -65,7 +65,7 @@ final class AdapterSource extends InjectionSource {
                 @Override
                 public void inject(ManagedReferenceFactory factory) {
                     value.inject(
-                        new ImmediateManagedReferenceFactory(resource.madeBy((ConnectionFactory) factory.getReference().getInstance())));
+                        new ImmediateManagedReferenceFactory(resource.create((ConnectionFactory) factory.getReference().getInstance())));
                 }
 
                 @Override

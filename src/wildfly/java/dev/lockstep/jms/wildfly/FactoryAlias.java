@@ -12,8 +12,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A name of the default connection factory that an application with its own copy of the API does not find. Spring Boot probes
- * {@code java:/JmsXA}, and would drop the application's own client for a factory that it cannot use.
+ * An alias of the default connection factory, hidden from applications with their own copy of the JMS API. Spring Boot probes
+ * {@code java:/JmsXA}, and would replace the application's own client with a factory that it cannot use.
  */
 @NullMarked
 public class FactoryAlias implements ObjectFactory {

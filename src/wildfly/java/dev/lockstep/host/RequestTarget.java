@@ -7,9 +7,9 @@ import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.wildfly.extension.undertow.Host;
 
-/** Who gets the requests for a path. */
+/** The kind of application that serves a path. */
 @NullMarked
-enum Destination {
+enum RequestTarget {
     /** Lockstep's routes or its console. */
     LOCKSTEP,
     /** A servlet that an application has packed into Lockstep's WAR. */
@@ -20,7 +20,7 @@ enum Destination {
     private static final Set<String> OWN_SERVLETS =
         Set.of("dev.lockstep.platform.rest.RestApplication", "dev.lockstep.platform.rest.ConsoleServlet");
 
-    static Destination of(Host host, String path) {
+    static RequestTarget of(Host host, String path) {
         PathMatcher<Optional<Deployment>> contexts = new PathMatcher<>(Optional.empty());
         host.getLocations().forEach(location -> contexts.addPrefixPath(location, Optional.empty()));
         host.getDeployments().forEach(deployment -> {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
  * some variables before the command line, prefers {@code -Xmx} to any percentage, and refuses sizes that contradict each other.
  */
 @NullMarked
-final class UsersOptions {
+final class UserJvmOptions {
     private static final Pattern WORD = Pattern.compile("(?:\"[^\"]*\"|'[^']*'|\\S)++");
     private static final Pattern QUOTED = Pattern.compile("([\"'])(.*?)\\1");
     private static final Pattern FILE = Pattern.compile("(@|-XX:VMOptionsFile=|-XX:Flags=)(.+)");
@@ -31,15 +31,15 @@ final class UsersOptions {
     private final List<String> options;
 
     /** The options are in the order in which the JVM reads them. */
-    UsersOptions(List<String> given) {
-        options = given.stream().flatMap(option -> Stream.concat(Stream.of(option), inFile(option))).toList();
+    UserJvmOptions(List<String> given) {
+        options = given.stream().flatMap(option -> Stream.concat(Stream.of(option), optionsInFile(option))).toList();
     }
 
     static List<String> words(String line) {
         return WORD.matcher(line).results().map(word -> QUOTED.matcher(word.group()).replaceAll("$2")).toList();
     }
 
-    private static Stream<String> inFile(String option) {
+    private static Stream<String> optionsInFile(String option) {
         Matcher file = FILE.matcher(option);
         if (!file.matches()) {
             return Stream.empty();
@@ -60,8 +60,9 @@ final class UsersOptions {
     }
 
     /** Returns the defaults without those that the user's options replace, and with sizes of the heap that fit the user's. */
-    List<String> complement(List<String> defaults) {
-        return defaults.stream().filter(option -> options.stream().noneMatch(given -> replaces(given, option))).map(this::fitted).toList();
+    List<String> remainingDefaults(List<String> defaults) {
+        return defaults.stream().filter(option -> options.stream().noneMatch(given -> replaces(given, option))).map(this::fitToHeap)
+            .toList();
     }
 
     private static boolean replaces(String given, String option) {
@@ -73,7 +74,7 @@ final class UsersOptions {
         return NAME.matcher(option).replaceFirst("$1$2");
     }
 
-    private String fitted(String option) {
+    private String fitToHeap(String option) {
         return bytes(option).flatMap(own -> HEAP_LIMIT.matcher(option).matches()
             ? lastSize(INITIAL_HEAP).filter(initial -> initial.compareTo(own) > 0).map(initial -> "-Xmx" + initial)
             : lastSize(HEAP_LIMIT).filter(limit -> limit.compareTo(own) < 0).map(limit -> "-Xms" + limit)).orElse(option);
