@@ -21,10 +21,7 @@ final class LatePushes implements TransactionSynchronization {
         this.database = database;
     }
 
-    /**
-     * Called after each push in a {@link PushContext.Unwatched} transaction, where only missing callbacks show that it came after the
-     * commit.
-     */
+    /** Called after each push in a {@link PushContext.Untracked} transaction. Only missing callbacks show that it came too late. */
     static void watch(DataSource database) {
         if (!ThreadTransactions.isCurrentTracked() && TransactionSynchronizationManager.getSynchronizations().stream()
                 .noneMatch(one -> one instanceof LatePushes known && !known.wasInTime)) {

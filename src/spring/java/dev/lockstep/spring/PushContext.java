@@ -16,9 +16,7 @@ sealed interface PushContext {
     record None() implements PushContext {
     }
 
-    /**
-     * A transaction manager commits the push. In an {@code afterCommit} callback, {@link ThreadTransactions} does, with the callback's SQL.
-     */
+    /** A transaction manager commits the push. In an {@code afterCommit} callback, the starter commits it with the callback's SQL. */
     record Managed(ThreadTransactions.Tracked transaction) implements PushContext {
     }
 

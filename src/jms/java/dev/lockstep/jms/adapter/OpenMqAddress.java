@@ -26,7 +26,8 @@ record OpenMqAddress(String host, String port) {
         return switch (property.toLowerCase(Locale.ROOT)) {
             case "addresslist", "imqaddresslist", "messageserviceaddresslist", "connectionurl", "imqconnectionurl" ->
                 !value.isBlank() && !value.equals("localhost")
-                    && Stream.of(value.split(",", -1)).map(OpenMqAddress::of).anyMatch(one -> !isOwnHost(one.host) || !port.equals(one.port));
+                    && Stream.of(value.split(",", -1)).map(OpenMqAddress::of)
+                        .anyMatch(one -> !isOwnHost(one.host) || !port.equals(one.port));
             case "imqbrokerhostname" -> !isOwnHost(of(value).host);
             case "imqbrokerhostport" -> !port.equals(value);
             default -> false;

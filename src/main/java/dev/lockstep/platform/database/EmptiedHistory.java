@@ -23,7 +23,8 @@ final class EmptiedHistory {
     private static final String HAS_TABLES =
         "select where to_regclass('lockstep.flyway_schema_history') is not null and to_regclass('lockstep.intake_limit') is not null";
     private static final String HAS_ENTRIES = "select from lockstep.flyway_schema_history where version is not null";
-    private static final String SELECT_COMMENTED_VERSION = "select version from (select " + NOTED_VERSION + " as version) n where version is not null";
+    private static final String READ_COMMENT =
+        "select version from (select " + NOTED_VERSION + " as version) n where version is not null";
     private static final String NEEDS_COMMENT = "select from pg_class where oid = 'lockstep.flyway_schema_history'::regclass"
         + " and pg_has_role(relowner, 'usage') and " + NOTED_VERSION + " is distinct from ?::int";
     private static final String SET_COMMENT = "comment on table lockstep.flyway_schema_history is 'Lockstep has version %d of its schema.'";
@@ -69,7 +70,7 @@ final class EmptiedHistory {
     }
 
     private int commentedVersion(MigrationSession session, List<MigrationInfo> scripts) {
-        int version = session.texts(schema.sql(SELECT_COMMENTED_VERSION)).stream().map(Integer::parseInt).findFirst()
+        int version = session.texts(schema.sql(READ_COMMENT)).stream().map(Integer::parseInt).findFirst()
             .orElseThrow(() -> new IllegalStateException("The table flyway_schema_history of the cell " + schema.name() + " is empty, so"
                 + " the version of its tables is unknown. Load that table from a backup. Or, to delete everything in the schema, run"
                 + " drop schema " + schema.quotedName() + " cascade, and start again"));
