@@ -18,8 +18,6 @@ import java.util.Optional;
  * @param versions the version that each written key gets if it is stored
  */
 public record KvState(Instant now, Map<KvKey, Row> rows, Map<Integer, List<Row>> read, Map<KvKey, Long> versions) {
-    static final KvState EMPTY = new KvState(Instant.EPOCH, Map.of(), Map.of());
-
     /** The state of a call that stores nothing. */
     KvState(Instant now, Map<KvKey, Row> rows, Map<Integer, List<Row>> read) {
         this(now, rows, read, Map.of());

@@ -5,7 +5,6 @@ import dev.lockstep.step.Bundle;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** The header that puts a message into a bundle, and warnings for a caller over HTTP whose message does not get there. */
 @NullMarked
@@ -13,11 +12,6 @@ public final class MemberHeader {
     private static final Set<String> MISSPELT = Set.of("lockstep_bundle", "lockstep.bundle", "lockstepbundle", "x-lockstep-bundle");
 
     private MemberHeader() {
-    }
-
-    /** @param headers as they are stored */
-    public static boolean isIn(@Nullable String headers) {
-        return MessageHeaders.ofText(headers).containsKey(Bundle.HEADER);
     }
 
     public static void warnIfMisspelt(Map<String, String> headers) {

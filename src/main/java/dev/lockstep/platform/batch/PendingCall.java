@@ -19,10 +19,6 @@ final class PendingCall<C, R> {
     private final CompletableFuture<Boolean> lead = result.handle((done, failed) -> false);
 
     /** @param locks see {@link BatchedCall#locks} */
-    PendingCall(C call, Collection<?> locks) {
-        this(call, locks, BatchTurn.ANY);
-    }
-
     PendingCall(C call, Collection<?> locks, BatchTurn turn) {
         this.turn = turn;
         this.call = call;

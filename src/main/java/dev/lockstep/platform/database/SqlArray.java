@@ -40,10 +40,6 @@ public record SqlArray(String type, Object[] elements) {
         return new SqlArray("uuid", values(rows, column, new UUID[rows.size()]));
     }
 
-    public static SqlArray booleans(Collection<Boolean> values) {
-        return booleans(values, Function.identity());
-    }
-
     public static <T> SqlArray booleans(Collection<T> rows, Function<T, Boolean> column) {
         return new SqlArray("boolean", values(rows, column, new Boolean[rows.size()]));
     }

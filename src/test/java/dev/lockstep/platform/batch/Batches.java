@@ -1,5 +1,6 @@
 package dev.lockstep.platform.batch;
 
+import dev.lockstep.platform.contention.BatchTurn;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,10 +24,10 @@ public final class Batches {
     /** Whether a batch with the second call may begin while the first one is in a batch that runs. */
     public static <C extends BatchedCall> boolean canRunAtOnce(C running, C next) {
         CallQueue<C, Object> queue = new CallQueue<>(new Lanes(2, 2, 32), Integer.MAX_VALUE);
-        PendingCall<C, Object> first = new PendingCall<>(running, running.locks());
+        PendingCall<C, Object> first = new PendingCall<>(running, running.locks(), BatchTurn.ANY);
         queue.add(first);
         queue.begin(first);
-        PendingCall<C, Object> second = new PendingCall<>(next, next.locks());
+        PendingCall<C, Object> second = new PendingCall<>(next, next.locks(), BatchTurn.ANY);
         queue.add(second);
         return leads(second);
     }
@@ -34,7 +35,8 @@ public final class Batches {
     /** The first batch of calls that wait. */
     static <C extends BatchedCall> List<C> first(Lanes lanes, int maxWeight, List<C> calls) {
         CallQueue<C, Object> queue = new CallQueue<>(lanes, maxWeight);
-        List<PendingCall<C, Object>> pending = calls.stream().map(call -> new PendingCall<C, Object>(call, call.locks())).toList();
+        List<PendingCall<C, Object>> pending = calls.stream()
+            .map(call -> new PendingCall<C, Object>(call, call.locks(), BatchTurn.ANY)).toList();
         pending.forEach(queue::add);
         return queue.begin(pending.get(0)).stream().map(PendingCall::call).toList();
     }

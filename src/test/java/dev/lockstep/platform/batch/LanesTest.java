@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.platform.contention.BatchTurn;
 import dev.lockstep.testing.Race;
 import java.util.Collection;
 import java.util.List;
@@ -144,7 +145,7 @@ class LanesTest {
 
     private PendingCall<Call, Object> add(String name) {
         Call call = new Call(name);
-        PendingCall<Call, Object> pending = new PendingCall<>(call, call.locks());
+        PendingCall<Call, Object> pending = new PendingCall<>(call, call.locks(), BatchTurn.ANY);
         queue.add(pending);
         return pending;
     }
