@@ -1,5 +1,7 @@
 package dev.lockstep.jobs;
 
+import static dev.lockstep.platform.error.Refusal.require;
+
 import dev.lockstep.filter.Where;
 import dev.lockstep.filter.WhereParser;
 import dev.lockstep.platform.error.ErrorCode;
@@ -43,11 +45,5 @@ record CancelJobsRequest(Where where, boolean dryRun, int limit, Optional<String
 
     private static Where where(JsonValue value) {
         return WhereParser.ofCancellation(value.is(Kind.STRING) ? value.string() : value.text());
-    }
-
-    private static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new Refusal(ErrorCode.BAD_REQUEST, otherwise);
-        }
     }
 }

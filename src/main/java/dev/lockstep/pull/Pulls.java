@@ -1,5 +1,7 @@
 package dev.lockstep.pull;
 
+import static dev.lockstep.platform.error.Refusal.require;
+
 import dev.lockstep.backlog.UnfinishedPartitions;
 import dev.lockstep.claim.Candidate;
 import dev.lockstep.claim.Delivery;
@@ -147,11 +149,5 @@ public class Pulls {
         require(leaseSeconds >= 0 && leaseSeconds <= LeaseId.MAX_SECONDS, "leaseSeconds must be 0 to " + LeaseId.MAX_SECONDS);
         return new PopRequest(1, 1, false, 0, group.isEmpty() ? Ack.QUEUE_MODE : group, false, leaseSeconds,
             new PopRequest.Subscription(SubscriptionMode.NEW, null), false);
-    }
-
-    private static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new Refusal(ErrorCode.BAD_REQUEST, otherwise);
-        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.queue;
 
-import dev.lockstep.platform.error.ErrorCode;
+import static dev.lockstep.platform.error.Refusal.require;
+
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.step.Json;
@@ -43,12 +44,6 @@ public final class DeclaredQueue {
             return new Json(text).tree();
         } catch (IllegalArgumentException noJson) {
             return text;
-        }
-    }
-
-    private static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new Refusal(ErrorCode.BAD_REQUEST, otherwise);
         }
     }
 }

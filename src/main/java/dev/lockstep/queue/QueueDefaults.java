@@ -1,5 +1,7 @@
 package dev.lockstep.queue;
 
+import static dev.lockstep.platform.error.Refusal.require;
+
 import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.SettingCheck;
@@ -54,12 +56,6 @@ public class QueueDefaults implements SettingCheck {
         OptionWarnings.NAMES.check(object);
         chosen.putAll(QueueOptions.parse(object, QueueOptions.configured()));
         OptionWarnings.ofQueue(chosen.keySet(), configured());
-    }
-
-    private static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new Refusal(ErrorCode.BAD_REQUEST, otherwise);
-        }
     }
 
     /** The options of a queue that configure creates, and to which it resets. */

@@ -1,5 +1,7 @@
 package dev.lockstep.schedule;
 
+import static dev.lockstep.platform.error.Refusal.require;
+
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.LimitRefusal;
@@ -122,11 +124,5 @@ public record ScheduleDefinition(String name, Timing timing, Push message, boole
     private static Instant instant(JsonValue body, String field) {
         String text = text(body, field);
         return text == null ? null : WireTime.inMicroseconds(WireTime.read(field, text));
-    }
-
-    private static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new Refusal(ErrorCode.BAD_REQUEST, otherwise);
-        }
     }
 }

@@ -17,6 +17,13 @@ public class Refusal extends RuntimeException {
         this.code = code;
     }
 
+    /** Refuses with {@code bad_request} unless the condition holds. */
+    public static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new Refusal(ErrorCode.BAD_REQUEST, otherwise);
+        }
+    }
+
     public ErrorCode code() {
         return code;
     }
