@@ -113,9 +113,7 @@ public class EncryptionJob implements PeriodicJob {
             }
             return;
         } catch (RuntimeException e) {
-            if (DatabaseFailure.of(e).isOutage()) {
-                throw e;
-            }
+            DatabaseFailure.rethrowOutage(e);
             if (ids.size() == 1) {
                 run.failed("the dead letter " + ids.get(0) + " cannot be encrypted", e);
                 return;

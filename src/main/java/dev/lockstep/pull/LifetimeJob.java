@@ -57,9 +57,7 @@ public class LifetimeJob implements PeriodicJob {
         try {
             transactions.callLong(() -> service.close(what, false, CallRights.UNRESTRICTED));
         } catch (RuntimeException e) {
-            if (DatabaseFailure.of(e).isOutage()) {
-                throw e;
-            }
+            DatabaseFailure.rethrowOutage(e);
             run.failed("a temporary queue or group was not deleted", e);
         }
     }

@@ -53,9 +53,7 @@ public class PartitionCleanup implements PeriodicJob {
         try {
             transactions.call(() -> repository.drop(partitions, days));
         } catch (RuntimeException e) {
-            if (DatabaseFailure.of(e).isOutage()) {
-                throw e;
-            }
+            DatabaseFailure.rethrowOutage(e);
             if (partitions.size() > 1) {
                 partitions.forEach(partition -> drop(List.of(partition), days, run));
             } else {

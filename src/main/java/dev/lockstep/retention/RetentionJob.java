@@ -66,7 +66,7 @@ public class RetentionJob implements PeriodicJob {
             transactions.call(repository::addMissing);
             searchedAt = System.nanoTime();
         } catch (RuntimeException e) {
-            throwOutage(e);
+            DatabaseFailure.rethrowOutage(e);
             searchedAt = System.nanoTime();
             run.failed("partitions that are missing in the list could not be added", e);
         }
@@ -81,7 +81,7 @@ public class RetentionJob implements PeriodicJob {
             partitions = deleted.messages() >= messages ? Math.max(1, partitions / 4) : Math.min(MAX_PARTITIONS, partitions * 2);
             return deleted.partitions() > 0;
         } catch (RuntimeException e) {
-            throwOutage(e);
+            DatabaseFailure.rethrowOutage(e);
             boolean done = false;
             for (long partition : transactions.call(() -> repository.due(MAX_PARTITIONS))) {
                 done |= deleteFrom(partition, messages, run);
@@ -117,12 +117,6 @@ public class RetentionJob implements PeriodicJob {
         } catch (RuntimeException e) {
             run.failed("partition " + partition + " is postponed", e);
             return transactions.call(() -> checks.postpone(partition)) > 0;
-        }
-    }
-
-    private static void throwOutage(RuntimeException e) {
-        if (DatabaseFailure.of(e).isOutage()) {
-            throw e;
         }
     }
 }

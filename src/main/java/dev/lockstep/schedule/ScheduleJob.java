@@ -144,14 +144,8 @@ public class ScheduleJob implements ClockedJob, Polled {
                 declared.remove(deployment, schedules);
             }
         } catch (RuntimeException e) {
-            throwIfDatabaseFailed(e);
+            DatabaseFailure.rethrowOutage(e);
             run.failed("the schedules of " + deployment + " could not be saved", e);
-        }
-    }
-
-    private static void throwIfDatabaseFailed(RuntimeException e) {
-        if (DatabaseFailure.of(e).isOutage()) {
-            throw e;
         }
     }
 
@@ -178,7 +172,7 @@ public class ScheduleJob implements ClockedJob, Polled {
             done.forEach(this::count);
             return done.size();
         } catch (RuntimeException e) {
-            throwIfDatabaseFailed(e);
+            DatabaseFailure.rethrowOutage(e);
             if (names.size() > 1) {
                 return runEach(tenant, names, run);
             }

@@ -58,6 +58,13 @@ public enum DatabaseFailure {
         return message;
     }
 
+    /** Ends a job's run if the failure is an outage, because its remaining work would fail too. */
+    public static void rethrowOutage(RuntimeException failure) {
+        if (of(failure).isOutage()) {
+            throw failure;
+        }
+    }
+
     /** Whether every call would fail like this one, whatever it asks for. */
     public boolean isOutage() {
         return switch (this) {
