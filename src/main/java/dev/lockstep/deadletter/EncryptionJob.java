@@ -106,10 +106,7 @@ public class EncryptionJob implements PeriodicJob {
     private void encrypt(Run run, List<UUID> ids) {
         try {
             if (mayContinue(run)) {
-                transactions.call(() -> {
-                    deadLetters.encrypt(ids);
-                    return ids;
-                });
+                transactions.run(() -> deadLetters.encrypt(ids));
             }
             return;
         } catch (RuntimeException e) {

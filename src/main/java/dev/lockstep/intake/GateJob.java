@@ -75,10 +75,7 @@ public class GateJob implements PeriodicJob, Polled {
         Map<Long, String> closed = new HashMap<>(fullQueues);
         storage.refusal().ifPresent(why -> closed.put(GateRepository.STORAGE, why));
         if (run.continues() && !closed.keySet().equals(Set.copyOf(known.refused()))) {
-            transactions.call(() -> {
-                repository.set(closed, known.refused().stream().filter(id -> !closed.containsKey(id)).toList());
-                return true;
-            });
+            transactions.run(() -> repository.set(closed, known.refused().stream().filter(id -> !closed.containsKey(id)).toList()));
         }
     }
 

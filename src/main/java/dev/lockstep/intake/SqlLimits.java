@@ -34,10 +34,7 @@ public class SqlLimits implements Polled {
     private volatile Optional<PublicRights> lastSeen = Optional.empty();
 
     void publish() {
-        transactions.call(() -> {
-            repository.setLimits(payloadBytes(), InputLimits.current());
-            return true;
-        });
+        transactions.run(() -> repository.setLimits(payloadBytes(), InputLimits.current()));
     }
 
     private long payloadBytes() {

@@ -107,10 +107,7 @@ public class WorkerReports implements PeriodicJob {
     void stop(@Observes @BeforeDestroyed(ApplicationScoped.class) Object stopping) {
         if (isListed()) {
             try {
-                transactions.call(() -> {
-                    nodes.remove(self);
-                    return null;
-                });
+                transactions.run(() -> nodes.remove(self));
             } catch (RuntimeException e) {
                 LOG.log(System.Logger.Level.DEBUG, "this node stays in the list of workers for an hour", e);
             }

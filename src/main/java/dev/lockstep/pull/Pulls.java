@@ -102,10 +102,8 @@ public class Pulls {
         LeaseId lease = new LeaseId(whole.token(),
             whole.partitionIds().stream().filter(id -> partitionId == null || partitionId.equals(id.toString())).toList());
         require(!lease.partitionIds().isEmpty(), "partitionId is none of the lease");
-        transactions.call(() -> {
-            afterCommit.fire(releases.release(caller.tenant(), group.isEmpty() ? Ack.QUEUE_MODE : group, lease, offsets));
-            return true;
-        });
+        transactions.run(() ->
+            afterCommit.fire(releases.release(caller.tenant(), group.isEmpty() ? Ack.QUEUE_MODE : group, lease, offsets)));
     }
 
     /** Selectors keep asking what is deliverable, so they skip the finished partitions of a large queue. A browser looks at all. */

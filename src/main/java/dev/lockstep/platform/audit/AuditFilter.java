@@ -121,10 +121,7 @@ public class AuditFilter implements ContainerRequestFilter, ContainerResponseFil
         String address = (String) request.getProperty(ADDRESS);
         try {
             String subject = cut(String.join(" / ", names(uri, body, response.getEntity())));
-            transactions.call(() -> {
-                entries.add(by, address, action, subject, status, detail);
-                return null;
-            });
+            transactions.run(() -> entries.add(by, address, action, subject, status, detail));
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.WARNING, "an entry of the audit log could not be written: "
                 + LogText.of(by + " " + action + " " + detail), e);

@@ -23,6 +23,14 @@ public class Transactions {
         return retry(() -> newTransaction.call(code));
     }
 
+    /** As {@link #call}, for code without a result. */
+    public void run(Runnable code) {
+        call(() -> {
+            code.run();
+            return true;
+        });
+    }
+
     /** As {@link #call}, for work on all partitions of a queue, which may take minutes. */
     public <T> T callLong(Supplier<T> code) {
         return retry(() -> longTransaction.call(code));

@@ -62,10 +62,7 @@ public class PollJob implements PeriodicJob {
     public synchronized void refresh() {
         Pipeline pipeline = new Pipeline();
         List<Runnable> results = all.stream().map(one -> one.read(pipeline)).toList();
-        transactions.call(() -> {
-            repository.run(pipeline);
-            return null;
-        });
+        transactions.run(() -> repository.run(pipeline));
         results.forEach(Runnable::run);
     }
 }

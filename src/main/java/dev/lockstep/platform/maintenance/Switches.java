@@ -82,10 +82,9 @@ public class Switches implements Polled {
 
     /** Sets switches for all servers. This one obeys before the method returns. */
     public Map<Switch, Boolean> set(Map<Switch, Boolean> asked) {
-        transactions.call(() -> {
+        transactions.run(() -> {
             repository.restore(withoutRows());
             repository.write(asked);
-            return null;
         });
         return refresh();
     }

@@ -69,10 +69,7 @@ public class NotificationSender implements PeriodicJob {
             return; // the other nodes find the partitions by themselves, only later
         }
         pending.drainTo(events);
-        transactions.call(() -> {
-            notifications.send(Notification.texts(nodes.self(), merge(events)));
-            return null;
-        });
+        transactions.run(() -> notifications.send(Notification.texts(nodes.self(), merge(events))));
     }
 
     /** One entry for each queue and group, and each partition once in it. */
