@@ -23,7 +23,6 @@ import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.transaction.Status;
-import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -109,7 +108,7 @@ public class DetourSending implements Detours {
     }
 
     /** A transaction that may take detours. */
-    private final class Sender implements Synchronization {
+    private final class Sender {
         /** The queues that it has sent to, by detours or not. */
         private final Set<String> joined = new HashSet<>();
         private final Set<String> crowded = new HashSet<>();
@@ -123,7 +122,7 @@ public class DetourSending implements Detours {
 
         boolean takesDetour(Pipeline pipeline, String queue, Set<String> direct) {
             if (joined.isEmpty()) {
-                transaction.registerInterposedSynchronization(new CalledOnce(this));
+                transaction.registerInterposedSynchronization(CalledOnce.after(this::afterCompletion));
             }
             if (joined.add(queue) && (meetsCrowd(queue) || mover.isBusy(queue)) && !direct.contains(queue)) {
                 versionForDetour(pipeline, queue).ifPresentOrElse(version -> detours.put(queue, version), () -> stayBehind(queue));
@@ -160,13 +159,7 @@ public class DetourSending implements Detours {
             }
         }
 
-        @Override
-        public void beforeCompletion() {
-            // the rows are written already
-        }
-
-        @Override
-        public void afterCompletion(int status) {
+        private void afterCompletion(int status) {
             if (status == Status.STATUS_COMMITTED && !rows.isEmpty()) {
                 handOver.run();
             }

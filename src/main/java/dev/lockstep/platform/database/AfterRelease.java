@@ -4,7 +4,6 @@ import dev.lockstep.platform.cell.ServerWide;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.RollbackException;
-import jakarta.transaction.Synchronization;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.TransactionManager;
 import javax.naming.InitialContext;
@@ -38,17 +37,7 @@ public class AfterRelease {
             return false;
         }
         try {
-            ofWildFly.getTransaction().registerSynchronization(new Synchronization() {
-                @Override
-                public void beforeCompletion() {
-                    // only the end matters
-                }
-
-                @Override
-                public void afterCompletion(int status) {
-                    action.run();
-                }
-            });
+            ofWildFly.getTransaction().registerSynchronization(CalledOnce.after(status -> action.run()));
             return true;
         } catch (RollbackException | SystemException | IllegalStateException tooLate) {
             return false;

@@ -5,7 +5,6 @@ import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
-import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import org.jspecify.annotations.NullMarked;
 
@@ -27,17 +26,6 @@ public class BeforeCommit {
 
     /** Runs the action just before the commit, after everything that is registered already. Its failure rolls back. */
     public void run(Runnable action) {
-        Runnable bound = Cell.bind(action);
-        transaction.registerInterposedSynchronization(new CalledOnce(new Synchronization() {
-            @Override
-            public void beforeCompletion() {
-                bound.run();
-            }
-
-            @Override
-            public void afterCompletion(int status) {
-                // whoever commits learns the result
-            }
-        }));
+        transaction.registerInterposedSynchronization(CalledOnce.before(Cell.bind(action)));
     }
 }

@@ -7,7 +7,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 import jakarta.transaction.Status;
-import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.List;
 
@@ -31,17 +30,9 @@ public class AfterCommit {
     /** Runs the action once the current transaction has committed, and never if it rolls back. It must be short and throw nothing. */
     public void run(Runnable action) {
         Runnable bound = Cell.bind(action);
-        transaction.registerInterposedSynchronization(new CalledOnce(new Synchronization() {
-            @Override
-            public void beforeCompletion() {
-                // only the result of the commit matters
-            }
-
-            @Override
-            public void afterCompletion(int status) {
-                if (status == Status.STATUS_COMMITTED) {
-                    runSafely(bound);
-                }
+        transaction.registerInterposedSynchronization(CalledOnce.after(status -> {
+            if (status == Status.STATUS_COMMITTED) {
+                runSafely(bound);
             }
         }));
     }
