@@ -32,6 +32,9 @@ import org.junit.platform.suite.api.Suite;
     "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aTransactionInAfterCompletionLeavesTheCallersAlone",
     "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aConnectionThatHasOtherWorkStaysOutside",
     "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aConnectionThatIsClosedDuringBeginStaysOutside",
+    "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aConnectionThatAPlainThreadHasTakenOverStaysOutside",
+    "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aConnectionDoesNotReturnToThePoolWhileItIsEnlisted",
+    "method:dev.lockstep.programs.server.ServerProgramsOnPayara#theConnectionOfAManagedTaskStaysOutside",
     "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aReaderThatHasJoinedCanStillCommit",
     "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aSecondConnectionStaysInItsTransactionThroughACall",
 })

@@ -1,11 +1,13 @@
 package dev.lockstep.worker.spi;
 
+import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javax.naming.InitialContext;
@@ -30,6 +32,8 @@ final class PayaraApi {
     final Method ofApplication;
     /** Returns the component that holds a connection, or null once that is closed. */
     final Method holder;
+    /** Returns the object that a thread locks to give a connection without XA back to the pool. */
+    final Method lock;
     final Property instance;
     final Property transaction;
     final Property connections;
@@ -37,6 +41,7 @@ final class PayaraApi {
 
     private final Object connectionManager;
     private final Method openConnections;
+    private final Method enlist;
     private final Method isEnlisted;
     private final Method supportsXa;
     private final Object ejbCalls;
@@ -80,10 +85,13 @@ final class PayaraApi {
         connectionManager = service.invoke(null, ofConnections);
         openConnections = ofConnections.getMethod("getExistingResourceList", Object.class, invocation);
         Class<?> connection = Class.forName("com.sun.enterprise.transaction.spi.TransactionalResource");
+        enlist = ofConnections.getMethod("enlistResource", Transaction.class, connection);
         isEnlisted = connection.getMethod("isEnlisted");
         supportsXa = connection.getMethod("supportsXA");
         holder = connection.getMethod("getComponentInstance");
-        ofApplication = Class.forName("com.sun.enterprise.resource.ResourceHandle").getMethod("getUserConnection");
+        Class<?> pooled = Class.forName("com.sun.enterprise.resource.ResourceHandle");
+        ofApplication = pooled.getMethod("getUserConnection");
+        lock = pooled.getMethod("getListener");
     }
 
     /** Empty on another server. */
@@ -111,9 +119,18 @@ final class PayaraApi {
         return Boolean.TRUE.equals(call(isEnlisted, connection));
     }
 
+    boolean supportsXa(Object connection) {
+        return Boolean.TRUE.equals(call(supportsXa, connection));
+    }
+
     /** Whether it is in a transaction, without XA. */
     boolean isInLocalTransaction(Object connection) {
-        return isEnlisted(connection) && Boolean.FALSE.equals(call(supportsXa, connection));
+        return isEnlisted(connection) && !supportsXa(connection);
+    }
+
+    /** Enlists it in the transaction of the current invocation. */
+    void enlist(Object connection) {
+        call(enlist, connectionManager, call(transaction.getter(), Objects.requireNonNull(call(current, manager))), connection);
     }
 
     void beforeEachEjbCall(Consumer<Object> action) {

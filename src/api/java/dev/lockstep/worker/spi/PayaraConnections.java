@@ -2,8 +2,11 @@ package dev.lockstep.worker.spi;
 
 import dev.lockstep.internal.OpenConnectionRepository;
 import jakarta.transaction.Status;
+import java.sql.Connection;
 import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,14 +17,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The open connections of an invocation that Lockstep has entered. Payara goes through them to enlist them, so that leaves out those that
- * only read, or are in the middle of a transaction that the application commits itself. It also leaves out those that another invocation
- * has closed. They stay in this list, although they may serve another request by now.
+ * only read, or are in the middle of a transaction that the application commits itself. It also leaves out those that another thread or
+ * invocation has closed. They stay in this list, although they may serve another request by now.
  */
 @NullMarked
 final class PayaraConnections extends AbstractList<Object> {
     private final PayaraApi api;
     private final @Nullable Object component;
     private final List<Object> open = new ArrayList<>();
+    /** The application's handles of the JDBC connections without XA. */
+    private final Map<Object, PooledHandle> handles = new HashMap<>();
 
     PayaraConnections(PayaraApi api, @Nullable Object component) {
         this.api = api;
@@ -41,6 +46,9 @@ final class PayaraConnections extends AbstractList<Object> {
     @Override
     public void add(int index, Object connection) {
         open.add(index, connection);
+        if (PayaraApi.call(api.ofApplication, connection) instanceof Connection handle && !api.supportsXa(connection)) {
+            handles.put(connection, new PooledHandle(Objects.requireNonNull(PayaraApi.call(api.lock, connection)), handle));
+        }
     }
 
     @Override
@@ -53,10 +61,19 @@ final class PayaraConnections extends AbstractList<Object> {
         open.clear();
     }
 
+    /** Payara passes an array of the list's size, and warns of each element that stays null. */
+    @Override
+    public <T> T[] toArray(T[] array) {
+        return joining().toArray(Arrays.copyOf(array, 0));
+    }
+
     @Override
     public Iterator<Object> iterator() {
+        List<Object> chosen = joining();
+        boolean enlists = chosen.stream().anyMatch(one -> !api.isEnlisted(one)) && StackWalker.getInstance()
+            .walk(frames -> frames.skip(1).limit(1).anyMatch(caller -> caller.getMethodName().equals("enlistComponentResources")));
         // asking the connections can take long, and another thread may close one meanwhile
-        Iterator<Object> joining = joining().stream().filter(this::isOwn).iterator();
+        Iterator<Object> joining = chosen.stream().filter(enlists ? this::enlistIfOwn : this::isOwn).iterator();
         return new Iterator<>() {
             private @Nullable Object last;
 
@@ -79,14 +96,36 @@ final class PayaraConnections extends AbstractList<Object> {
     }
 
     private boolean isOwn(Object connection) {
-        return PayaraApi.call(api.holder, connection) == component;
+        PooledHandle handle = handles.get(connection);
+        return PayaraApi.call(api.holder, connection) == component && (handle == null || handle.isOpen());
+    }
+
+    /** Payara enlists without a lock, so the connection could be back in the pool by then. */
+    private boolean enlistIfOwn(Object connection) {
+        PooledHandle handle = handles.get(connection);
+        if (handle == null || api.isEnlisted(connection)) {
+            return isOwn(connection);
+        }
+        synchronized (handle.lock()) {
+            if (!isOwn(connection)) {
+                return false;
+            }
+            try {
+                api.enlist(connection);
+                return false;
+            } catch (IllegalStateException refusal) {
+                // Payara meets the same refusal, and handles it
+                return true;
+            }
+        }
     }
 
     private List<Object> joining() {
         List<Object> own = open.stream().filter(this::isOwn).toList();
         Map<Object, Object> outside = new LinkedHashMap<>();
         for (Object one : own) {
-            Object connection = PayaraApi.call(api.ofApplication, one);
+            PooledHandle handle = handles.get(one);
+            Object connection = handle == null ? PayaraApi.call(api.ofApplication, one) : handle.whileOpen();
             if (!api.isEnlisted(one) && connection != null && OpenConnectionRepository.isJdbc(connection)) {
                 outside.put(one, connection);
             }

@@ -11,9 +11,11 @@ import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -229,9 +231,12 @@ final class PayaraInvocation {
         }
     }
 
+    /** The tasks of a managed executor get a copy of the invocation, so each thread needs its own list. */
     private Object noConnections() {
-        List<Object> open = new PayaraConnections(api, get(api.instance));
-        return implement(api.connectionList, (proxy, method, arguments) -> open);
+        Object component = get(api.instance);
+        Map<Thread, List<Object>> open = new ConcurrentHashMap<>();
+        return implement(api.connectionList,
+            (proxy, method, arguments) -> open.computeIfAbsent(Thread.currentThread(), thread -> new PayaraConnections(api, component)));
     }
 
     private @Nullable Object get(Property property) {

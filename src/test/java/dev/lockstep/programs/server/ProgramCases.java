@@ -71,6 +71,18 @@ interface ProgramCases {
     }
 
     @Test
+    default void aConnectionThatAPlainThreadHasTakenOverStaysOutside() {
+        application().assertObey(Stream.of("", "throw").map("after_hand_over { twins { jdbc apply } %s }"::formatted)
+            .flatMap(ProgramCases::whereLockstepChooses).toList());
+    }
+
+    @Test
+    default void theConnectionOfAManagedTaskStaysOutside() {
+        application().assertObey(Stream.of("", "throw").map("beside_task { twins { jdbc apply } %s }"::formatted)
+            .flatMap(ProgramCases::whereLockstepChooses).toList());
+    }
+
+    @Test
     default void aWriterJoinsInsteadOfAReaderThatHasFetchedItsLastRows() {
         application().assertObey(Stream.of("", "throw")
             .map("last_fetch { connection { user_transaction { twins { held apply } %s } } }"::formatted)

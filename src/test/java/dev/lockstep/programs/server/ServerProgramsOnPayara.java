@@ -1,11 +1,13 @@
 package dev.lockstep.programs.server;
 
+import dev.lockstep.programs.server.app.Entry;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.PayaraServer;
 import dev.lockstep.testing.TestDatabase;
 import java.io.IOException;
+import java.util.stream.Stream;
 import org.jboss.arquillian.container.test.api.Deployer;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -14,6 +16,7 @@ import org.jboss.arquillian.test.api.ArquillianResource;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** Programs on Payara Server. */
 @ArquillianTest
@@ -48,6 +51,12 @@ class ServerProgramsOnPayara implements ProgramCases {
     @AfterAll
     static void forget() {
         application = null;
+    }
+
+    @Test
+    void aConnectionDoesNotReturnToThePoolWhileItIsEnlisted() {
+        application.assertObey(Stream.of("", "throw").map("during_hand_over { twins { jdbc apply } %s }"::formatted)
+            .map(text -> Program.of(Entry.REGULAR_HANDLER, text)).toList());
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.lockstep.programs.server.app;
 import dev.lockstep.step.Lockstep;
 import jakarta.annotation.Resource;
 import jakarta.ejb.EJB;
+import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
@@ -28,6 +29,8 @@ public class Container {
     Lockstep lockstep;
     @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
     TransactionSynchronizationRegistry registry;
+    @Resource
+    ManagedExecutorService executor;
     @Inject
     ContainerManaged containerManaged;
     @Inject

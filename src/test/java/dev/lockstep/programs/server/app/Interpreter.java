@@ -16,9 +16,12 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -110,6 +113,9 @@ final class Interpreter {
             case MANUAL_CONNECTION -> connections.withoutAutocommit(manual -> run(body, current, manual));
             case CLOSED_BY_EJB -> connections.afterClosingElsewhere(() -> run(body, current, held));
             case CLOSED_DURING_BEGIN -> connections.closingDuringBegin(() -> run(body, current, held));
+            case AFTER_HAND_OVER -> call(word, body, books.begin(), held, code -> besideHandOver(HandOver::start, code));
+            case DURING_HAND_OVER -> call(word, body, books.begin(), held, code -> besideHandOver(HandOver::startAtEnlistment, code));
+            case BESIDE_TASK -> call(word, body, books.begin(), held, this::besideTask);
             case TRY -> runQuietly(body, current, held);
             case TWINS -> {
                 String id = books.write(current);
@@ -159,6 +165,34 @@ final class Interpreter {
             throw e;
         }
         transaction.commit();
+    }
+
+    private void besideHandOver(Consumer<HandOver> start, Runnable body) throws Exception {
+        HandOver other = new HandOver(container.database, taken -> writeAndRun(taken, List.of(), books.none(), null));
+        start.accept(other);
+        inUserTransaction(0, () -> {
+            other.finish();
+            body.run();
+        });
+    }
+
+    private void besideTask(Runnable body) throws Exception {
+        CompletableFuture<Void> isOpen = new CompletableFuture<>();
+        CompletableFuture<Void> hasBegun = new CompletableFuture<>();
+        Future<?> task = container.executor.submit(() -> {
+            try (Connection own = container.database.getConnection()) {
+                isOpen.complete(null);
+                hasBegun.join();
+                writeAndRun(own, List.of(), books.none(), null);
+                return null;
+            }
+        });
+        OpenConnections.await(isOpen::isDone);
+        inUserTransaction(0, () -> {
+            hasBegun.complete(null);
+            OpenConnections.await(() -> task.isDone() && task.get() == null);
+            body.run();
+        });
     }
 
     /** CDI only logs the failure of a transactional observer. */

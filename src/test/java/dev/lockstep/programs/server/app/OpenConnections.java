@@ -167,13 +167,17 @@ final class OpenConnections {
         return future;
     }
 
-    private static void await(Callable<Boolean> condition) throws Exception {
+    static void await(Callable<Boolean> condition) {
         long start = System.nanoTime();
-        while (!condition.call()) {
-            if (System.nanoTime() - start > Duration.ofSeconds(20).toNanos()) {
-                throw new AssertionError("the other thread has not got that far");
+        try {
+            while (!condition.call()) {
+                if (System.nanoTime() - start > Duration.ofSeconds(20).toNanos()) {
+                    throw new AssertionError("the other thread has not got that far");
+                }
+                LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
             }
-            LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
         }
     }
 

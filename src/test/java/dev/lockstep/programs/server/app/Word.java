@@ -39,6 +39,12 @@ public enum Word {
     CLOSED_BY_EJB("ejb.close(dataSource.getConnection()); whileAnotherRequestHasIt(() -> {", "});"),
     /** The executor closes the connection when the body's first {@code begin()} has looked at it. */
     CLOSED_DURING_BEGIN("executor.closeSoon(dataSource.getConnection()); {", "}"),
+    /** A plain thread has closed a connection and taken it again. With it, that thread stores a row and a message during the body. */
+    AFTER_HAND_OVER("thread.closeAndTake(dataSource.getConnection()); inUserTransaction(() -> {", "});"),
+    /** The same, but the thread closes it just before Payara enlists it. */
+    DURING_HAND_OVER("thread.closeAndTakeSoon(dataSource.getConnection()); inUserTransaction(() -> {", "});"),
+    /** A task of the managed executor has opened a connection. With it, the task stores a row and a message during the body. */
+    BESIDE_TASK("executor.submit(withOwnConnection); inUserTransaction(() -> {", "});"),
     TRY("try {", "} catch (RuntimeException ignored) { }"),
     /** Holds a row and a message with the same id. */
     TWINS("", ""),

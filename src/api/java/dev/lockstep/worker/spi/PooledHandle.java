@@ -1,0 +1,43 @@
+package dev.lockstep.worker.spi;
+
+import java.lang.reflect.InvocationTargetException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * An application's handle for a connection of Payara's pool. A close marks the handle, and then takes the lock before the connection goes
+ * back to the pool.
+ */
+@NullMarked
+record PooledHandle(Object lock, Connection handle) {
+    boolean isOpen() {
+        try {
+            return !handle.isClosed();
+        } catch (SQLException isBroken) {
+            return false;
+        }
+    }
+
+    /** Each call of the result, and of its statements, holds the lock, and fails once the handle is closed. */
+    Object whileOpen() {
+        return whileOpen(Connection.class, handle);
+    }
+
+    private Object whileOpen(Class<?> type, Object target) {
+        return PayaraApi.implement(type, (proxy, method, arguments) -> {
+            synchronized (lock) {
+                if (!isOpen()) {
+                    throw new SQLException("the connection has gone back to the pool");
+                }
+                try {
+                    Object result = method.invoke(target, arguments);
+                    return result instanceof Statement statement ? whileOpen(Statement.class, statement) : result;
+                } catch (InvocationTargetException e) {
+                    throw e.getCause();
+                }
+            }
+        });
+    }
+}
