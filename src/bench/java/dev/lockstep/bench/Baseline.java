@@ -19,9 +19,6 @@ final class Baseline implements AutoCloseable {
 
     /** The scenario with this build as its other side, or as it is if it has no calls in a loop. */
     Result measure(Scenario scenario, Bench own) throws Exception {
-        if (scenario instanceof DeepBacklogScenario deep) {
-            return deep.measureBeside(own, bench);
-        }
         if (scenario instanceof ByTurns turns) {
             return turns.measureBeside(own, bench);
         }

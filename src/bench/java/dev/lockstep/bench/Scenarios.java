@@ -46,8 +46,6 @@ final class Scenarios {
         all.add(new BurstScenario("jobs-burst"));
         all.addAll(PlainScenario.all());
         all.addAll(BadDayScenario.all());
-        all.add(new DeepBacklogScenario("deep-plain", 1));
-        all.add(new DeepBacklogScenario("deep-priorities", 3));
         all.add(new MdbScenario("mdb"));
         all.add(new SqlPushScenario());
         all.add(new SqlWakeScenario("sql-wake", Duration.ZERO, 100));
