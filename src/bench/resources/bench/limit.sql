@@ -41,24 +41,6 @@ begin
         select p, first + u.i, gen_random_uuid(), u.id, now(), u.payload from unnest(ids, payloads) with ordinality u (id, payload, i);
 end $$;
 
--- a batch under a lease
-create function lim.pop(g int, p int, n int) returns table (lease_id uuid, id text, body text) language plpgsql as $$
-declare
-    c bigint;
-    l uuid := gen_random_uuid();
-begin
-    select pos into c from lim.cursors where grp = g and part = p for update;
-    update lim.cursors set lease = l, lease_until = now() + interval '60 s', lease_end = c + n where grp = g and part = p;
-    return query select l, s.transaction_id, s.payload from lim.src s where s.part = p and s.seq >= c % 1000 and s.seq < c % 1000 + n
-        order by s.seq;
-end $$;
-
--- the whole batch acked
-create function lim.ack(g int, p int) returns void language plpgsql as $$
-begin
-    update lim.cursors set pos = lease_end, lease = null, lease_until = null where grp = g and part = p and lease is not null;
-end $$;
-
 -- the full step: cursor, pushed message, key, gate, timer
 create function lim.step(g int, p int, d text) returns bigint language plpgsql as $$
 declare

@@ -4,7 +4,6 @@ import dev.lockstep.testing.FreePorts;
 import dev.lockstep.testing.InstalledPostgres;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.TestDatabase;
-import dev.lockstep.testing.Tokens;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -15,8 +14,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -26,20 +23,16 @@ import java.util.concurrent.TimeUnit;
  * @param httpPort the product's port
  * @param postgres its database
  * @param serverPid its process
- * @param postmasterPid the database's first process; 0 if the usage of resources is not measured
+ * @param postmasterPid the database's first process
  */
 record Bench(BenchOptions options, int httpPort, TestDatabase postgres, long serverPid, long postmasterPid) {
     /** The queue that scenarios read. Each one uses its own groups, so the queue never has to be filled again. */
     static final String SOURCE = "source";
     static final int SOURCE_PARTITIONS = 100;
     private static final int FILL = 500;
-    private static final String TOKEN = Tokens.secret("HS256", Tokens.SECRET).of(Map.of("sub", "bench", "roles", List.of("read-write")));
 
     /** Prepares a server to be measured, with a PostgreSQL of its own. An installed one runs until this JVM ends. */
     static ServerProcess prepared(BenchOptions options, ServerProcess server) {
-        if (options.tokens()) {
-            server.with("JWT_ENABLED", "true").with("JWT_SECRET", Tokens.SECRET);
-        }
         if (options.postgres().isEmpty()) {
             return server.asInProduction().withOwnPostgres();
         }
@@ -60,8 +53,7 @@ record Bench(BenchOptions options, int httpPort, TestDatabase postgres, long ser
     /** Opens a connection to the product. */
     HttpConnection http() {
         try {
-            HttpConnection connection = new HttpConnection(httpPort);
-            return options.tokens() ? connection.withToken(TOKEN) : connection;
+            return new HttpConnection(httpPort);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -103,18 +95,10 @@ record Bench(BenchOptions options, int httpPort, TestDatabase postgres, long ser
     }
 
     /** Fills the queue that scenarios read, through the product. */
-    void fillSource(int perPartition) throws IOException {
-        fill(SOURCE, SOURCE_PARTITIONS, perPartition);
-    }
-
-    /** Pushes messages to each partition of a queue. */
-    void fill(String queue, int partitions, int perPartition) throws IOException {
+    void fillSource() throws IOException {
         try (HttpConnection connection = http()) {
-            for (int p = 0; p < partitions; p++) {
-                for (int n = 0; n < perPartition; n += FILL) {
-                    connection.post("/api/v1/push", Bodies.push(queue, "p" + p, "s-" + p + "-", n, Math.min(FILL, perPartition - n)))
-                            .expect(201);
-                }
+            for (int p = 0; p < SOURCE_PARTITIONS; p++) {
+                connection.post("/api/v1/push", Bodies.push(SOURCE, "p" + p, "s-" + p + "-", 0, FILL)).expect(201);
             }
         }
     }

@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Runs the scenarios. {@code mvn verify} skips this class because of its name; the profile {@code bench} runs only this class. */
@@ -27,11 +26,7 @@ class Benchmark {
     @Test
     void run() throws Exception {
         String head = head();
-        List<Result> results = new ArrayList<>(measure(head));
-        if (options.roundTrips()) {
-            Map<String, Double> counts = RoundTrips.count(options, scenarios);
-            results.replaceAll(result -> result.withRoundTrips(counts.get(result.scenario())));
-        }
+        List<Result> results = measure(head);
         Report.write(FOLDER, head, results);
         System.out.println(head + System.lineSeparator() + Report.table(results));
     }
@@ -50,12 +45,8 @@ class Benchmark {
                     mustPrepare = false;
                 }
                 long start = System.nanoTime();
-                List<Result> runs = new ArrayList<>();
-                while (runs.size() < options.runsOf(scenario)) {
-                    runs.add(scenario.needs() == Needs.JOB_SERVER ? measureJobs(scenario)
-                        : baseline == null ? scenario.measure(bench) : baseline.measure(scenario, bench));
-                }
-                results.add(Result.median(runs));
+                results.add(scenario.needs() == Needs.JOB_SERVER ? measureJobs(scenario)
+                    : baseline == null ? scenario.measure(bench) : baseline.measure(scenario, bench));
                 System.out.printf("%s (%.0f s)%n", Report.line(results.get(results.size() - 1)), (System.nanoTime() - start) / 1e9);
                 // keep the results so far, even if the next scenario fails
                 Report.write(FOLDER, head, results);
@@ -72,7 +63,7 @@ class Benchmark {
             bench.makeLimit();
         }
         for (Bench build : baseline == null ? List.of(bench) : List.of(bench, baseline.bench())) {
-            build.fillSource(options.sized(500, 2000));
+            build.fillSource();
             warmUp(build);
         }
     }
@@ -97,7 +88,7 @@ class Benchmark {
     private void warmUp(Bench bench) throws Exception {
         List<Worker> workers = new ArrayList<>();
         for (Comparison sides : List.of(new PushComparison("warm-up-push", 10, WARMING),
-                new StepComparison("warm-up", 1, true, false, WARM_UP_GROUP), new PopAckComparison("warm-up-pop", 1, WARM_UP_GROUP + 1))) {
+                new StepComparison("warm-up", true, WARM_UP_GROUP))) {
             sides.prepare(bench);
             for (int i = 0; i < WARMING; i++) {
                 workers.add(sides.product(bench, i));

@@ -18,11 +18,6 @@ interface ByTurns extends Scenario {
     }
 
     @Override
-    default boolean inShortMode() {
-        return false;
-    }
-
-    @Override
     default Result measure(Bench bench) throws Exception {
         return result("none", measureAll(List.of(bench)).get(0), Totals.none());
     }

@@ -12,15 +12,14 @@ import org.jspecify.annotations.NullMarked;
  * of the campaign, and the latencies are the lateness of the timeouts. The rows are inserted by SQL, which saves most of the time.
  *
  * @param hasTimers whether they are timers or delayed messages
- * @param hasReaders whether each message of the campaign has its own partition
  */
 @NullMarked
-record CampaignScenario(boolean hasTimers, boolean hasReaders) implements ByTurns {
+record CampaignScenario(boolean hasTimers) implements ByTurns {
     private static final int MESSAGES = 100_000;
     private static final int TIMEOUTS = 20;
     /** The ids of the messages ascend, because one that does not is given a later {@code createdAt}. */
     private static final String ROWS = """
-        from (select ?::text as queue, ?::int as turn, ?::timestamptz as due, ?::int as step, ?::int as partitions, ?::int as count) a
+        from (select ?::text as queue, ?::int as turn, ?::timestamptz as due, ?::int as step, ?::int as count) a
         cross join lateral generate_series(0, a.count - 1) n
         cross join lateral (select a.due + n * a.step * interval '1 ms' + sign(a.step) * interval '1 ms' as due_at,
             a.turn || '-' || lpad(n::text, 6, '0') as id,
@@ -30,13 +29,13 @@ record CampaignScenario(boolean hasTimers, boolean hasReaders) implements ByTurn
     private static final String TIMERS = """
         insert into lockstep.timer (tenant, queue_name, timer_key, partition_name, deliver_at, due_at, transaction_id, message_id, payload,
             created_at, updated_at)
-        select q.tenant, q.name, r.id, 'p' || n % a.partitions, r.due_at, r.due_at, r.id, r.message_id, '1', now(), now()
+        select q.tenant, q.name, r.id, 'p0', r.due_at, r.due_at, r.id, r.message_id, '1', now(), now()
         """ + ROWS;
     private static final String DELAYED = """
         insert into lockstep.delayed_message (partition_id, due_at, message_id, transaction_id, encrypted, payload, pushed_at)
         select p.id, r.due_at, r.message_id, r.id, false, '1', now()
         """ + ROWS + """
-        cross join lateral (select id from lockstep.partition where queue_id = q.id and name = 'p' || n % a.partitions offset 0) p""";
+        cross join lateral (select id from lockstep.partition where queue_id = q.id and name = 'p0' offset 0) p""";
     private static final String LATE = """
         select (extract(epoch from m.created_at - ?::timestamptz) * 1e9)::bigint - right(m.transaction_id, 6)::bigint * ? * 1000000 as late
         from lockstep.message m join lockstep.partition p on p.id = m.partition_id join lockstep.queue q on q.id = p.queue_id
@@ -45,7 +44,7 @@ record CampaignScenario(boolean hasTimers, boolean hasReaders) implements ByTurn
 
     @Override
     public String name() {
-        return "campaign-" + (hasTimers ? "timers" : "delayed") + (hasReaders ? "-readers" : "");
+        return "campaign-" + (hasTimers ? "timers" : "delayed");
     }
 
     @Override
@@ -58,17 +57,16 @@ record CampaignScenario(boolean hasTimers, boolean hasReaders) implements ByTurn
         TestDatabase database = bench.postgres();
         String orders = name() + "-orders";
         int messages = number == 0 ? MESSAGES / 5 : MESSAGES;
-        int partitions = hasReaders ? MESSAGES : 1;
         if (number == 0) {
-            prepare(bench, name(), partitions);
-            prepare(bench, orders, 1);
+            prepare(bench, name());
+            prepare(bench, orders);
         }
         int turn = (int) database.number("select txid_current() % 1000000000");
         String table = hasTimers ? "lockstep.timer" : "lockstep.delayed_message";
         database.execute("vacuum " + table);
         String due = database.text("select (clock_timestamp() + ? * interval '1 ms')::text", 2000 + messages / 16);
-        database.execute(hasTimers ? TIMERS : DELAYED, name(), turn, due, 0, partitions, messages);
-        database.execute(hasTimers ? TIMERS : DELAYED, orders, turn, due, STEP_MILLIS, 1, TIMEOUTS);
+        database.execute(hasTimers ? TIMERS : DELAYED, name(), turn, due, 0, messages);
+        database.execute(hasTimers ? TIMERS : DELAYED, orders, turn, due, STEP_MILLIS, TIMEOUTS);
         if (database.number("select count(*) where clock_timestamp() > ?::timestamptz", due) > 0) {
             throw new IllegalStateException("the campaign was due before it was stored");
         }
@@ -88,8 +86,8 @@ record CampaignScenario(boolean hasTimers, boolean hasReaders) implements ByTurn
         return new Totals(messages, messages, seconds, lateness, used);
     }
 
-    private void prepare(Bench bench, String queue, int partitions) throws IOException {
-        bench.makePartitions(queue, partitions);
+    private void prepare(Bench bench, String queue) throws IOException {
+        bench.makePartitions(queue, 1);
         if (!hasTimers) {
             bench.postgres().execute(
                 "update lockstep.partition set has_delayed = true where queue_id = (select id from lockstep.queue where name = ?)", queue);

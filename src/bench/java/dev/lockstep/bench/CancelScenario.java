@@ -27,11 +27,6 @@ record CancelScenario(String name, boolean isOrdered) implements Scenario {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @Override
-    public boolean inShortMode() {
-        return false;
-    }
-
-    @Override
     public Result measure(Bench bench) throws Exception {
         List<Worker> others = new ArrayList<>();
         for (int i = 0; i < WORKERS; i++) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -54,38 +55,34 @@ class CitusBenchmark {
 
     /** In a short run, the optimising compilers of two servers would take more CPU than the work. */
     private ServerProcess start(String name, TestDatabase database) {
-        ServerProcess server = cluster.node(name).with("LOCKSTEP_PG_URL", database.url())
-            .running(LockstepArchive.fileWith(PassingHandler.class.getPackageName()));
-        return (options.brief() ? server : server.asInProduction()).start();
+        return cluster.node(name).with("LOCKSTEP_PG_URL", database.url())
+            .running(LockstepArchive.fileWith(PassingHandler.class.getPackageName())).start();
     }
 
     private void measureAll() throws Exception {
         for (Bench bench : List.of(coordinator, plain)) {
-            bench.fillSource(options.sized(500, 2000));
+            bench.fillSource();
             bench.execute(PassingHandler.TABLE);
             bench.makePartitions(PassingHandler.NEXT_QUEUE, Bench.SOURCE_PARTITIONS);
         }
-        measureCalls("push-1x16");
-        measureCalls("push-100x16");
-        measureCalls("step-full");
+        measureCalls(() -> Scenarios.push(1));
+        measureCalls(() -> Scenarios.push(100));
+        measureCalls(Scenarios::fullStep);
         WorkerScenario.rest(coordinator, true);
         WorkerScenario.rest(plain, true);
         measure("worker", "messages", new WorkerScenario()::handlers, new WorkerScenario()::handlers);
     }
 
-    private void measureCalls(String name) throws Exception {
+    private void measureCalls(Supplier<ClosedLoop> loops) throws Exception {
+        ClosedLoop loop = loops.get();
         List<Worker> opened = new ArrayList<>();
         try {
-            measure(name, loop(name).sides().unit(), calls(loop(name), coordinator, opened), calls(loop(name), plain, opened));
+            measure(loop.name(), loop.sides().unit(), calls(loop, coordinator, opened), calls(loops.get(), plain, opened));
         } finally {
             for (Worker caller : opened) {
                 caller.close();
             }
         }
-    }
-
-    private static ClosedLoop loop(String name) {
-        return (ClosedLoop) Scenarios.all().stream().filter(scenario -> scenario.name().equals(name)).findFirst().orElseThrow();
     }
 
     private static Side calls(ClosedLoop loop, Bench server, List<Worker> opened) throws Exception {

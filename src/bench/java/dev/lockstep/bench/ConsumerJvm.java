@@ -3,7 +3,6 @@ package dev.lockstep.bench;
 import dev.lockstep.testing.TestDatabase;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -13,11 +12,7 @@ import org.jspecify.annotations.NullMarked;
 final class ConsumerJvm implements AutoCloseable {
     private static final String DONE = "Turn done: ";
 
-    enum Work { SPRING_LISTS, BATCHED_ACKS, DB_SCHEDULER, ARTEMIS, WORK_QUEUE, ONE_PARTITION, SOME_LONG_JOBS }
-
-    private interface Turn {
-        Totals take(Duration length) throws Exception;
-    }
+    enum Work { WORK_QUEUE, ONE_PARTITION, SOME_LONG_JOBS }
 
     private final Process process;
 
@@ -53,30 +48,16 @@ final class ConsumerJvm implements AutoCloseable {
         });
         Bench bench = new Bench(BenchOptions.of(System::getProperty), Integer.parseInt(arguments[1]),
             TestDatabase.at(Integer.parseInt(arguments[2]), arguments[3]), Long.parseLong(arguments[4]), Long.parseLong(arguments[5]));
-        String name = "jobs_" + ProcessHandle.current().pid();
-        Turn turn = switch (Work.valueOf(arguments[0])) {
-            case SPRING_LISTS -> new JobTurns(bench, SpringJobs.lists(bench, name, 16))::turn;
-            case BATCHED_ACKS -> length -> PlainScenario.turn(bench, PlainScenario.BATCHED, length);
-            case WORK_QUEUE -> length -> PlainScenario.turn(bench, PlainScenario.CLIENT, length);
-            case ONE_PARTITION -> length -> PlainScenario.turn(bench, PlainScenario.PARTITION, length);
-            case SOME_LONG_JOBS -> length -> PlainScenario.turn(bench, SomeLongJobs.SIDE, length);
-            case DB_SCHEDULER -> peer("SchedulerJobs", bench, name);
-            case ARTEMIS -> peer("ArtemisJobs", bench, name);
+        PlainJobs.Side side = switch (Work.valueOf(arguments[0])) {
+            case WORK_QUEUE -> PlainScenario.CLIENT;
+            case ONE_PARTITION -> PlainScenario.PARTITION;
+            case SOME_LONG_JOBS -> SomeLongJobs.SIDE;
         };
-        WarmUp.run(bench, bench.options().firstWarmUp(), turn::take);
+        WarmUp.run(bench, bench.options().firstWarmUp(), length -> PlainScenario.turn(bench, side, length));
         while (System.in.read() >= 0) {
-            Totals done = turn.take(bench.options().slice());
+            Totals done = PlainScenario.turn(bench, side, bench.options().slice());
             System.out.println(DONE + done.items() + " " + done.seconds() + " " + done.usage().databaseCpu());
         }
         System.exit(0);
-    }
-
-    /** A peer's tables have fixed names, so it gets its own database. */
-    private static Turn peer(String type, Bench shared, String database) throws Exception {
-        shared.execute("create database " + database);
-        String url = "jdbc:postgresql://localhost:%d/%s?password=%s".formatted(shared.postgres().port(), database,
-            shared.postgres().password());
-        Bench bench = new Bench(shared.options(), shared.httpPort(), TestDatabase.at(url), shared.serverPid(), shared.postmasterPid());
-        return new JobTurns(bench, JobScenario.peer(type, 0).open(bench))::turn;
     }
 }

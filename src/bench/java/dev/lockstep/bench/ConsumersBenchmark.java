@@ -15,17 +15,11 @@ import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
-/** Runs the same consumers by turns in two JVMs that differ in one thing: {@code mvn -Pbench verify -Dit.test=ConsumersBenchmark}. */
+/** Runs the consumers of this build and of the baseline by turns: {@code mvn -Pbench verify -Dit.test=ConsumersBenchmark}. */
 @NullMarked
 class ConsumersBenchmark {
     private static final String CLASS_PATH = System.getProperty("java.class.path");
     private static final List<String> TUNING = JvmTuning.ofThisJvm().optionsBeside(List.of());
-
-    /** Both sides use this build's server. */
-    @Test
-    void libraries() throws IOException {
-        compare(List.of(Work.SPRING_LISTS, Work.BATCHED_ACKS), "the baseline's libraries", TUNING, classPathOfBaseline());
-    }
 
     /** Consumers without options. Each side has the libraries and the server of its build. */
     @Test
@@ -56,24 +50,6 @@ class ConsumersBenchmark {
         List.of(CLASS_PATH.split(File.pathSeparator, -1)).stream()
             .filter(entry -> !entry.matches(".*/src/(api|client|spring)/target/.*")).forEach(classPath::add);
         return String.join(File.pathSeparator, classPath);
-    }
-
-    @Test
-    void peers() throws IOException {
-        compare(List.of(Work.DB_SCHEDULER, Work.ARTEMIS), "the JVM's defaults", List.of(), CLASS_PATH);
-    }
-
-    private static void compare(List<Work> kinds, String reference, List<String> itsOptions, String itsClassPath) throws IOException {
-        BenchOptions options = BenchOptions.of(System::getProperty);
-        try (ServerProcess server = Bench.prepared(options, ServerProcess.named("bench-consumers")).start()) {
-            Bench bench = Bench.of(options, server);
-            for (Work work : kinds) {
-                try (ConsumerJvm own = new ConsumerJvm(bench, work, TUNING, CLASS_PATH);
-                        ConsumerJvm other = new ConsumerJvm(bench, work, itsOptions, itsClassPath)) {
-                    System.out.println(work + ", against " + reference + ": " + byTurns(own, other, options.slices()));
-                }
-            }
-        }
     }
 
     private static String byTurns(ConsumerJvm own, ConsumerJvm other, int slices) throws IOException {

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
@@ -19,7 +18,6 @@ class HandlerJobs implements Jobs {
     private final long partitions;
     private long pushed;
     private String pause;
-    private boolean isBundle;
 
     /** With no partitions it is a work queue. */
     HandlerJobs(Bench bench, String queue, long partitions) {
@@ -29,18 +27,6 @@ class HandlerJobs implements Jobs {
         this.partitions = partitions;
         http.post("/api/v1/configure", Map.of("queue", queue, "options", Map.of("ordered", partitions > 0)));
         stop();
-    }
-
-    /** Makes the queue of the follow-ups a work queue. */
-    HandlerJobs toWorkQueue() {
-        http.post("/api/v1/configure", Map.of("queue", queue + "_next", "options", Map.of("ordered", false)));
-        return this;
-    }
-
-    /** Makes the jobs members of a bundle, for which a timer waits. */
-    HandlerJobs inBundle() {
-        isBundle = true;
-        return this;
     }
 
     @Override
@@ -54,16 +40,10 @@ class HandlerJobs implements Jobs {
             assertEquals(201, new Broker(http).push(IntStream.range(0, Math.min(left, PER_CALL))
                 .mapToObj(i -> job()).toList()).status());
         }
-        if (isBundle) {
-            assertEquals(200, http.post("/api/v1/timers", List.of(Map.of("op", "schedule", "queue", queue + "_end", "timerKey", "k",
-                "delayMs", 3_600_000, "txn", "end", "payload", "MQ==", "after", Map.of("bundle", queue, "queues", List.of(queue)))))
-                .status());
-        }
     }
 
     private Map<String, Object> job() {
-        return isBundle ? Map.of("queue", queue, "payload", PAYLOAD, "headers", Map.of("lockstep-bundle", queue))
-            : Broker.item(queue, partitions == 0 ? null : "p" + pushed++ % partitions, null, PAYLOAD);
+        return Broker.item(queue, partitions == 0 ? null : "p" + pushed++ % partitions, null, PAYLOAD);
     }
 
     @Override

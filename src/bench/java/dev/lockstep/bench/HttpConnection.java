@@ -5,7 +5,6 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.util.UUID;
 
 /**
  * One kept-alive connection to the server, for one thread. It reconnects after a long pause, because the server closes connections that
@@ -21,9 +20,6 @@ final class HttpConnection implements AutoCloseable {
     private OutputStream out;
     private ResponseReader responses;
     private long lastUsed;
-    private String authorization = "";
-    private String keyPrefix;
-    private long keys;
 
     HttpConnection(int port) throws IOException {
         this.port = port;
@@ -37,17 +33,6 @@ final class HttpConnection implements AutoCloseable {
         out = socket.getOutputStream();
         responses = new ResponseReader(socket.getInputStream());
         lastUsed = System.nanoTime();
-    }
-
-    /** Sends an {@code Idempotency-Key} of its own with each call from here on. */
-    HttpConnection withKeys() {
-        keyPrefix = UUID.randomUUID() + "-";
-        return this;
-    }
-
-    HttpConnection withToken(String token) {
-        authorization = "\r\nAuthorization: Bearer " + token;
-        return this;
     }
 
     Response get(String path) throws IOException {
@@ -67,8 +52,7 @@ final class HttpConnection implements AutoCloseable {
             open();
         }
         byte[] head = (method + " " + path + " HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: "
-                + body.length + authorization
-                + (keyPrefix == null ? "" : "\r\nIdempotency-Key: " + keyPrefix + ++keys) + "\r\n\r\n")
+                + body.length + "\r\n\r\n")
                 .getBytes(StandardCharsets.ISO_8859_1);
         byte[] request = new byte[head.length + body.length];
         System.arraycopy(head, 0, request, 0, head.length);

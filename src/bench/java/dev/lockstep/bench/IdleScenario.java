@@ -8,22 +8,13 @@ import java.time.Duration;
 import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 
-/**
- * What a node costs that has just started, and has no clients. An operation is a second.
- *
- * @param usesSql whether there was a push in SQL, after which the node polls the intake more often for an hour
- */
+/** What a node costs that has just started, and has no clients. An operation is a second. */
 @NullMarked
-record IdleScenario(String name, boolean usesSql) implements Scenario {
+record IdleScenario(String name) implements Scenario {
     /** PostgreSQL counts the transactions of a session up to ten seconds late. */
     private static final Duration SETTLING = Duration.ofSeconds(12);
     private static final String TRANSACTIONS =
         "select xact_commit + xact_rollback from pg_stat_database where datname = current_database()";
-
-    @Override
-    public boolean inShortMode() {
-        return false;
-    }
 
     @Override
     public Needs needs() {
@@ -32,10 +23,7 @@ record IdleScenario(String name, boolean usesSql) implements Scenario {
 
     @Override
     public Result measure(Bench bench) throws Exception {
-        int seconds = bench.options().sized(20, 120);
-        if (usesSql) {
-            bench.execute("select " + SqlQueue.create(bench, name).push());
-        }
+        int seconds = 20;
         Thread.sleep(SETTLING.toMillis());
         long earlier = bench.postgres().number(TRANSACTIONS);
         Usage before = bench.usage();

@@ -20,16 +20,12 @@ final class JobTurns {
     JobTurns(Bench bench, Jobs jobs) throws SQLException {
         this.bench = bench;
         this.jobs = jobs;
-        createTable(bench, jobs);
+        bench.execute("create table if not exists " + jobs.table() + " (id bigserial primary key, job text not null)");
     }
 
     /** A query that costs the same for any number of rows. */
-    static String countRows(Jobs jobs) {
+    private static String countRows(Jobs jobs) {
         return "select coalesce(pg_sequence_last_value('" + jobs.table() + "_id_seq'), 0)";
-    }
-
-    static void createTable(Bench bench, Jobs jobs) throws SQLException {
-        bench.execute("create table if not exists " + jobs.table() + " (id bigserial primary key, job text not null)");
     }
 
     void warmUp(Duration longest) throws Exception {

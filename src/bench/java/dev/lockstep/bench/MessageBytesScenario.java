@@ -18,18 +18,13 @@ record MessageBytesScenario(String name) implements Scenario {
     private static final String INDEXES = "select pg_indexes_size('lockstep.message')";
 
     @Override
-    public boolean inShortMode() {
-        return false;
-    }
-
-    @Override
     public Needs needs() {
         return Needs.UNUSED_SERVER;
     }
 
     @Override
     public Result measure(Bench bench) throws Exception {
-        int messages = bench.options().sized(50_000, 200_000);
+        int messages = 50_000;
         Broker broker = new Broker(Http.to(bench.httpPort()));
         String withoutQuotes = "x".repeat(PAYLOAD_BYTES - 2);
         long tableBefore = bench.postgres().number(TABLE);

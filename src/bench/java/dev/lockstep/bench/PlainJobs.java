@@ -11,11 +11,8 @@ interface PlainJobs {
         PlainJobs open(Bench bench) throws Exception;
     }
 
-    /** Adds the jobs 0 to {@code jobs - 1}. They cycle through the given number of priorities, centred on the default priority. */
-    void add(int jobs, int priorities) throws Exception;
-
-    /** Simulates a consumer that leases all jobs and crashes. Returns when the leases have expired. */
-    void abandon(int jobs) throws Exception;
+    /** Adds the jobs 0 to {@code jobs - 1}. */
+    void add(int jobs) throws Exception;
 
     /** Runs {@link Jobs#AT_ONCE} jobs at once until the result is closed. */
     AutoCloseable start(IntConsumer job) throws Exception;

@@ -11,9 +11,8 @@ import org.jspecify.annotations.NullMarked;
 /** Runs empty jobs without a transaction, alternating between Lockstep and db-scheduler. */
 @NullMarked
 record PlainScenario(String name, Side product) implements Scenario {
-    static final Side CLIENT = client(0, false, false);
-    static final Side PARTITION = client(1, false, false);
-    static final Side BATCHED = client(0, true, false);
+    static final Side CLIENT = client(false, false);
+    static final Side PARTITION = client(true, false);
     /** Only the profile {@code bench} has the peer's library, and compiles this class. */
     static final Side SCHEDULER = bench -> (PlainJobs) Class.forName(Jobs.class.getPackageName() + ".SchedulerPlainJobs")
         .getDeclaredConstructor(Bench.class).newInstance(bench);
@@ -23,23 +22,13 @@ record PlainScenario(String name, Side product) implements Scenario {
 
     static List<PlainScenario> all() {
         return List.of(new PlainScenario("plain-client", CLIENT),
-            new PlainScenario("plain-client-batched", BATCHED),
-            new PlainScenario("plain-traced-batched", client(0, true, true)),
-            new PlainScenario("plain-ordered", client(100, false, false)),
-            new PlainScenario("plain-ordered-batched", client(100, true, false)),
+            new PlainScenario("plain-client-batched", client(false, true)),
             new PlainScenario("plain-partition", PARTITION),
-            new PlainScenario("plain-partition-batched", client(1, true, false)),
-            new PlainScenario("plain-spring", bench -> new SpringPlainJobs(bench, false)),
-            new PlainScenario("plain-spring-batched", bench -> new SpringPlainJobs(bench, true)));
+            new PlainScenario("plain-partition-batched", client(true, true)));
     }
 
-    private static Side client(int partitions, boolean isBatched, boolean isTraced) {
-        return bench -> new ClientPlainJobs(bench, new ClientPlainJobs.Setup(partitions, isBatched, isTraced));
-    }
-
-    @Override
-    public boolean inShortMode() {
-        return false;
+    private static Side client(boolean isOrdered, boolean isBatched) {
+        return bench -> new ClientPlainJobs(bench, isOrdered, isBatched);
     }
 
     @Override

@@ -18,9 +18,9 @@ final class PlainTurn {
      * @param failing how many jobs at the front fail in every attempt
      * @param measured the turn ends when this many jobs have succeeded
      */
-    record Backlog(int jobs, int failing, int priorities, boolean isAbandoned, int measured) {
+    record Backlog(int jobs, int failing, int measured) {
         static Backlog calm(int jobs) {
-            return new Backlog(jobs, 0, 1, false, jobs);
+            return new Backlog(jobs, 0, jobs);
         }
     }
 
@@ -39,15 +39,7 @@ final class PlainTurn {
 
     static PlainTurn take(Bench bench, PlainJobs.Side side, Backlog backlog) throws Exception {
         PlainJobs jobs = side.open(bench);
-        jobs.add(backlog.jobs(), backlog.priorities());
-        if (backlog.isAbandoned()) {
-            jobs.abandon(backlog.jobs());
-        }
-        return resume(bench, jobs, backlog);
-    }
-
-    /** Works on a backlog that is there already. */
-    static PlainTurn resume(Bench bench, PlainJobs jobs, Backlog backlog) throws Exception {
+        jobs.add(backlog.jobs());
         PlainTurn turn = new PlainTurn(backlog);
         Usage before = bench.usage();
         turn.start = System.nanoTime();
@@ -82,7 +74,7 @@ final class PlainTurn {
         assertEquals(backlog.jobs() - successes, left, "jobs that are left");
     }
 
-    /** Leaves out the startup of the consumers, which in Spring includes that of the application. */
+    /** Leaves out the startup of the consumers. */
     Totals fromFirstJob() {
         return totals(succeededAt[0], new Latencies());
     }

@@ -26,23 +26,6 @@ record PoppedMessages(String partition, String partitionId, String leaseId, List
         }
     }
 
-    /** Reads what a step has popped. Returns null if that is nothing. */
-    static PoppedMessages ofStep(byte[] body) throws IOException {
-        try (JsonParser json = JSON.createParser(body)) {
-            json.nextToken();
-            while (json.nextToken() == JsonToken.FIELD_NAME) {
-                boolean wanted = "pop".equals(json.currentName());
-                json.nextToken();
-                if (wanted) {
-                    PoppedMessages popped = of(json);
-                    return popped.transactionIds().isEmpty() ? null : popped;
-                }
-                json.skipChildren();
-            }
-            throw new IOException("the response has no pop");
-        }
-    }
-
     private static PoppedMessages of(JsonParser json) throws IOException {
         String partition = null;
         String partitionId = null;

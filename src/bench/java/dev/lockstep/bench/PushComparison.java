@@ -13,8 +13,6 @@ import java.sql.Connection;
  */
 record PushComparison(String queue, int perCall, int connections) implements Comparison {
     private static final int PARTITIONS = 128;
-    private static final String ONE = "insert into lim.message (part, seq, message_id, transaction_id, created_at, payload)"
-            + " values (?, ?, gen_random_uuid(), ?, now(), ?)";
     private static final String MANY = "select lim.push(?, ?, ?, ?)";
 
     @Override
@@ -61,21 +59,16 @@ record PushComparison(String queue, int perCall, int connections) implements Com
             long first = round * perCall;
             to.setLong(1, base + partition(number, round));
             to.setLong(2, first);
-            if (perCall == 1) {
-                to.setString(3, number + "-" + first);
-                to.setString(4, payload(first));
-            } else {
-                String[] ids = new String[perCall];
-                String[] payloads = new String[perCall];
-                for (int i = 0; i < perCall; i++) {
-                    ids[i] = number + "-" + (first + i);
-                    payloads[i] = payload(first + i);
-                }
-                to.setArray(3, connection.createArrayOf("text", ids));
-                to.setArray(4, connection.createArrayOf("text", payloads));
+            String[] ids = new String[perCall];
+            String[] payloads = new String[perCall];
+            for (int i = 0; i < perCall; i++) {
+                ids[i] = number + "-" + (first + i);
+                payloads[i] = payload(first + i);
             }
+            to.setArray(3, connection.createArrayOf("text", ids));
+            to.setArray(4, connection.createArrayOf("text", payloads));
             return perCall;
-        }, perCall == 1 ? ONE : MANY);
+        }, MANY);
     }
 
     private static String payload(long number) {

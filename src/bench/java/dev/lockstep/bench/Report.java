@@ -14,13 +14,13 @@ final class Report {
     private static final String HEAD = """
             | scenario | ratio | p50 / limit's | per second | limit | unit | p50 ms | p99 ms | limit p50 | limit p99 \
             | server CPU s | database CPU s | client CPU s | limit's database CPU s | limit's client CPU s \
-            | WAL bytes | limit's WAL | round trips | limit's server CPU s | note |
-            |---|--:|--:|--:|--:|---|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|---|""";
+            | WAL bytes | limit's WAL | limit's server CPU s | note |
+            |---|--:|--:|--:|--:|---|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|---|""";
 
     private Report() {
     }
 
-    /** One line for each result. CPU is for 1,000 operations; WAL and round trips are for each operation. */
+    /** One line for each result. CPU is for 1,000 operations; WAL is for each operation. */
     static String table(List<Result> results) {
         return HEAD + System.lineSeparator() + results.stream().map(Report::line).collect(Collectors.joining(System.lineSeparator()));
     }
@@ -34,7 +34,7 @@ final class Report {
                 "|", number("%.2f", result.databaseCpuS()), "|", number("%.2f", result.clientCpuS()),
                 "|", number("%.2f", result.limitDatabaseCpuS()), "|", number("%.2f", result.limitClientCpuS()),
                 "|", number("%,.0f", result.walBytes()),
-                "|", number("%,.0f", result.limitWalBytes()), "|", number("%.2f", result.roundTrips()),
+                "|", number("%,.0f", result.limitWalBytes()),
                 "|", number("%.2f", result.limitServerCpuS()), "|", result.note(), "|");
     }
 

@@ -3,10 +3,6 @@ package dev.lockstep.bench;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Locale;
-import java.util.stream.Collectors;
 
 /**
  * The result of a scenario. An operation is one call, or one round of calls such as a pop and its ack. Rates count the items that
@@ -32,7 +28,6 @@ import java.util.stream.Collectors;
  * @param limitClientCpuS CPU seconds of the load generator in them; the peers of handlers run in that process
  * @param walBytes bytes of write-ahead log for each operation
  * @param limitWalBytes the same for the limit
- * @param roundTrips round trips to the database for each operation, from the pass that counts them
  * @param limitServerCpuS CPU seconds of the server in the limit's slices; with a baseline, of that server
  * @param note figures that have no column, in words; empty for most scenarios
  */
@@ -44,16 +39,10 @@ record Result(String scenario, Double ratio, @JsonProperty("per_s") Double perS,
         @JsonProperty("database_cpu_s_per_1000") Double databaseCpuS, @JsonProperty("client_cpu_s_per_1000") Double clientCpuS,
         @JsonProperty("limit_database_cpu_s_per_1000") Double limitDatabaseCpuS,
         @JsonProperty("limit_client_cpu_s_per_1000") Double limitClientCpuS, @JsonProperty("wal_bytes") Double walBytes,
-        @JsonProperty("limit_wal_bytes") Double limitWalBytes, @JsonProperty("round_trips") Double roundTrips,
+        @JsonProperty("limit_wal_bytes") Double limitWalBytes,
         @JsonProperty("limit_server_cpu_s_per_1000") Double limitServerCpuS, @JsonInclude(JsonInclude.Include.NON_EMPTY) String note) {
     private static final double HALF = 0.5;
     private static final double NEARLY_ALL = 0.99;
-
-    /** The result of a scenario whose sides alternated. */
-    static Result of(ClosedLoop scenario, Totals product, Totals limit) {
-        Result result = of(scenario.name(), scenario.sides().unit(), scenario.sides().against(), scenario.connections(), product, limit);
-        return scenario.perSecond() == 0 ? result : result.withoutRatio();
-    }
 
     /** The result of two sides. */
     static Result of(String scenario, String unit, String against, int connections, Totals product, Totals limit) {
@@ -66,20 +55,8 @@ record Result(String scenario, Double ratio, @JsonProperty("per_s") Double perS,
                 limit.latencies().percentileMillis(HALF), limit.latencies().percentileMillis(NEARLY_ALL),
                 product.perThousand(product.usage().serverCpu()), product.perThousand(product.usage().databaseCpu()),
                 product.perThousand(product.usage().clientCpu()), limit.perThousand(limit.usage().databaseCpu()),
-                limit.perThousand(limit.usage().clientCpu()), perOperation(product), perOperation(limit), null,
+                limit.perThousand(limit.usage().clientCpu()), perOperation(product), perOperation(limit),
                 limit.perThousand(limit.usage().serverCpu()), "");
-    }
-
-    /** The run with the middle ratio, or the middle latency if there are no ratios. Its note has the ratios of all runs. */
-    static Result median(List<Result> runs) {
-        Comparator<Double> order = Comparator.nullsFirst(Comparator.naturalOrder());
-        Result middle = runs.stream().sorted(Comparator.comparing(Result::ratio, order).thenComparing(Result::p50Ms, order)).toList()
-                .get(runs.size() / 2);
-        if (runs.size() == 1 || middle.ratio == null) {
-            return middle;
-        }
-        return middle.withNote(runs.stream().map(run -> String.format(Locale.ROOT, "%.2f", run.ratio))
-                .collect(Collectors.joining(", ", "median of ", middle.note.isEmpty() ? "" : "; " + middle.note)));
     }
 
     private static Double perOperation(Totals side) {
@@ -95,19 +72,12 @@ record Result(String scenario, Double ratio, @JsonProperty("per_s") Double perS,
     Result withoutRatio() {
         return new Result(scenario, null, perS, limitPerS, unit, against, connections, operations, itemsPerOperation, p50Ms, p99Ms,
                 limitP50Ms, limitP99Ms, serverCpuS, databaseCpuS, clientCpuS, limitDatabaseCpuS, limitClientCpuS, walBytes,
-                limitWalBytes, roundTrips, limitServerCpuS, note);
+                limitWalBytes, limitServerCpuS, note);
     }
 
     Result withNote(String text) {
         return new Result(scenario, ratio, perS, limitPerS, unit, against, connections, operations, itemsPerOperation, p50Ms, p99Ms,
                 limitP50Ms, limitP99Ms, serverCpuS, databaseCpuS, clientCpuS, limitDatabaseCpuS, limitClientCpuS, walBytes,
-                limitWalBytes, roundTrips, limitServerCpuS, text);
-    }
-
-    /** The same result with its round trips. */
-    Result withRoundTrips(Double counted) {
-        return new Result(scenario, ratio, perS, limitPerS, unit, against, connections, operations, itemsPerOperation, p50Ms, p99Ms,
-                limitP50Ms, limitP99Ms, serverCpuS, databaseCpuS, clientCpuS, limitDatabaseCpuS, limitClientCpuS, walBytes,
-                limitWalBytes, counted, limitServerCpuS, note);
+                limitWalBytes, limitServerCpuS, text);
     }
 }

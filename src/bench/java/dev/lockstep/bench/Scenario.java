@@ -1,7 +1,5 @@
 package dev.lockstep.bench;
 
-import java.util.Optional;
-
 /** A measurement. */
 interface Scenario {
     /** What a scenario is measured on. */
@@ -23,18 +21,6 @@ interface Scenario {
     /** The name, as in {@code -Dbench.scenarios}. */
     String name();
 
-    /** Whether the short mode includes it. */
-    boolean inShortMode();
-
     /** Runs the measurement. */
     Result measure(Bench bench) throws Exception;
-
-    /**
-     * The work whose round trips are counted.
-     *
-     * @return empty if they are not counted
-     */
-    default Optional<Comparison> duel() {
-        return Optional.empty();
-    }
 }

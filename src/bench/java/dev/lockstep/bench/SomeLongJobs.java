@@ -11,7 +11,7 @@ final class SomeLongJobs extends ClientPlainJobs {
     static final Side SIDE = SomeLongJobs::new;
 
     private SomeLongJobs(Bench bench) {
-        super(bench, new Setup(0, false, false));
+        super(bench, false, false);
     }
 
     @Override

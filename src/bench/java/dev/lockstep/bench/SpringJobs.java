@@ -1,6 +1,5 @@
 package dev.lockstep.bench;
 
-import dev.lockstep.bench.lists.JobRow;
 import dev.lockstep.spring.Application;
 import dev.lockstep.spring.LockstepListener;
 import dev.lockstep.spring.LockstepTemplate;
@@ -9,16 +8,12 @@ import dev.lockstep.worker.spi.QueueDefinition;
 import jakarta.jms.JMSException;
 import jakarta.jms.Queue;
 import jakarta.jms.TextMessage;
-import jakarta.persistence.EntityManager;
-import jakarta.persistence.EntityManagerFactory;
 import java.util.List;
 import java.util.function.Function;
-import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jms.annotation.JmsListener;
 import org.springframework.jms.core.JmsTemplate;
-import org.springframework.orm.jpa.EntityManagerFactoryUtils;
 
 /** Jobs for a listener of Spring Boot. It runs in the benchmark's JVM, as db-scheduler does. */
 final class SpringJobs extends HandlerJobs {
@@ -42,19 +37,6 @@ final class SpringJobs extends HandlerJobs {
         }
     }
 
-    @AutoConfigurationPackage(basePackageClasses = JobRow.class)
-    @QueueDefinition(name = "${jobs}_next")
-    record JpaListener(EntityManagerFactory factory, LockstepTemplate lockstep) {
-        @LockstepListener(queue = "${jobs}", concurrency = "" + AT_ONCE, messagesPerTransaction = "${jobs-per-list}")
-        void run(List<Message> messages) {
-            EntityManager entities = EntityManagerFactoryUtils.getTransactionalEntityManager(factory);
-            for (Message message : messages) {
-                entities.persist(JobRow.of(message.queue(), message.transactionId()));
-            }
-            lockstep.pushAll(messages.get(0).queue() + "_next", messages.stream().map(message -> message.as(String.class)).toList());
-        }
-    }
-
     @QueueDefinition(name = "${jobs}_next")
     record JmsJobListener(JdbcTemplate jdbc, JmsTemplate jms) {
         @JmsListener(destination = "${jobs}", concurrency = AT_ONCE + "-" + AT_ONCE)
@@ -67,28 +49,22 @@ final class SpringJobs extends HandlerJobs {
 
     private final ConfigurableApplicationContext application;
 
-    private SpringJobs(Bench bench, String queue, int partitions, Function<Application, ConfigurableApplicationContext> start) {
-        super(bench, queue, partitions);
+    private SpringJobs(Bench bench, String queue, Function<Application, ConfigurableApplicationContext> start) {
+        super(bench, queue, 0);
         application = start.apply(new Application("http://localhost:" + bench.httpPort(), bench.postgres()).with("jobs", queue)
             .with("spring.datasource.hikari.maximum-pool-size", AT_ONCE + 2));
     }
 
-    /** With no partitions it is a work queue. */
-    static SpringJobs single(Bench bench, String queue, int partitions) {
-        return new SpringJobs(bench, queue, partitions, application -> application.start(Listener.class));
+    static SpringJobs single(Bench bench, String queue) {
+        return new SpringJobs(bench, queue, application -> application.start(Listener.class));
     }
 
     static SpringJobs withJms(Bench bench, String queue) {
-        return new SpringJobs(bench, queue, 0, application -> application.withJms().start(JmsJobListener.class));
+        return new SpringJobs(bench, queue, application -> application.withJms().start(JmsJobListener.class));
     }
 
     static SpringJobs lists(Bench bench, String queue, int perList) {
-        return new SpringJobs(bench, queue, 0, application -> application.with("jobs-per-list", perList).start(ListListener.class));
-    }
-
-    static SpringJobs withJpa(Bench bench, String queue, int perList) {
-        return new SpringJobs(bench, queue, 0,
-            application -> application.withJpa().with("jobs-per-list", perList).start(JpaListener.class));
+        return new SpringJobs(bench, queue, application -> application.with("jobs-per-list", perList).start(ListListener.class));
     }
 
     @Override

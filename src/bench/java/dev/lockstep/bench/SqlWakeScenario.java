@@ -8,24 +8,22 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * The time from a push in SQL until a waiting pop has the message, beside that of a push over HTTP.
  *
- * @param gap between two pushes. Up to 100 ms are added at random, so that they do not keep step with the server's polls
+ * Each push follows a random pause of up to 100 ms, so that they do not keep step with the server's polls.
  */
-record SqlWakeScenario(String name, Duration gap, int rounds) implements Scenario {
-    @Override
-    public boolean inShortMode() {
-        return false;
-    }
+record SqlWakeScenario(String name) implements Scenario {
+    private static final int ROUNDS = 100;
 
     @Override
     public Result measure(Bench bench) throws Exception {
-        SqlQueue queue = SqlQueue.create(bench, name);
+        String push = "select lockstep.push('" + name + "', '\"" + Bodies.PAD + "\"')";
         try (HttpConnection popper = bench.http(); HttpConnection pusher = bench.http();
-                Worker inSql = new SqlWorker(bench.database(), (statement, to, round) -> 1, "select " + queue.push())) {
+                Worker inSql = new SqlWorker(bench.database(), (statement, to, round) -> 1, push)) {
+            pusher.post("/api/v1/configure", Bodies.object(json -> json.writeStringField("queue", name))).expect(200);
             Worker overHttp = () -> pusher.post("/api/v1/push", Bodies.push(name, "Default", UUID.randomUUID() + "-", 0, 1)).status();
             Totals products = Totals.none();
             Totals others = Totals.none();
             run(popper, inSql);
-            for (int i = 0; i < bench.options().sized(rounds, 4 * rounds); i++) {
+            for (int i = 0; i < ROUNDS; i++) {
                 products = products.plus(run(popper, inSql));
                 others = i % 4 > 0 ? others : others.plus(run(popper, overHttp));
             }
@@ -36,7 +34,7 @@ record SqlWakeScenario(String name, Duration gap, int rounds) implements Scenari
     private Totals run(HttpConnection popper, Worker push) throws Exception {
         popper.send("GET", "/api/v1/pop/queue/" + name + "?batch=1&autoAck=true&wait=true&timeout=30000", new byte[0]);
         long start = System.nanoTime();
-        LockSupport.parkNanos(gap.plusMillis(ThreadLocalRandom.current().nextInt(100)).toNanos());
+        LockSupport.parkNanos(Duration.ofMillis(ThreadLocalRandom.current().nextInt(100)).toNanos());
         long begin = System.nanoTime();
         push.run();
         popper.receive().expect(200);

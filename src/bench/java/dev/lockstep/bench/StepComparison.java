@@ -14,23 +14,17 @@ final class StepComparison implements Comparison {
     private static final String TIMER_PAYLOAD = Base64.getEncoder().encodeToString("{\"a\":1}".getBytes(StandardCharsets.UTF_8));
 
     private final String name;
-    private final int batch;
     private final boolean full;
-    private final boolean popsNext;
     private final int limitGroup;
     private final GroupRotation groups;
 
     /**
-     * @param batch how many messages the step acks and pushes
      * @param full whether it also puts a key, creates a required key and schedules a timer
-     * @param popsNext whether it also pops the next messages, so that there is one call for each step instead of two
      * @param limitGroup the number of the limit's group, which no other scenario may use
      */
-    StepComparison(String name, int batch, boolean full, boolean popsNext, int limitGroup) {
+    StepComparison(String name, boolean full, int limitGroup) {
         this.name = name;
-        this.batch = batch;
         this.full = full;
-        this.popsNext = popsNext;
         this.limitGroup = limitGroup;
         this.groups = new GroupRotation(name);
     }
@@ -47,27 +41,18 @@ final class StepComparison implements Comparison {
 
     @Override
     public Worker product(Bench bench, int number) {
-        return product(bench.http());
-    }
-
-    Worker product(HttpConnection http) {
+        HttpConnection http = bench.http();
         return new Worker() {
-            private Turn turn;
-            private PoppedMessages popped;
-
             @Override
             public int run() throws Exception {
-                if (popped == null) {
-                    turn = groups.turn();
-                    popped = turn.pop(http, batch);
-                }
+                Turn turn = groups.turn();
+                PoppedMessages popped = turn.pop(http, 1);
                 if (popped == null) {
                     groups.drained(turn);
                     return 0;
                 }
-                byte[] response = http.post("/api/v1/transaction", Bodies.object(json -> step(json, popped, turn.group()))).expect(200)
-                    .without("\"success\":false").body();
-                popped = popsNext ? PoppedMessages.ofStep(response) : null;
+                http.post("/api/v1/transaction", Bodies.object(json -> step(json, popped, turn.group()))).expect(200)
+                    .without("\"success\":false");
                 return 1;
             }
 
@@ -78,16 +63,8 @@ final class StepComparison implements Comparison {
         };
     }
 
-    void step(JsonGenerator json, PoppedMessages popped, String group) throws IOException {
+    private void step(JsonGenerator json, PoppedMessages popped, String group) throws IOException {
         Bodies.acksAndPushes(json, popped, group, name + OUT);
-        if (popsNext) {
-            json.writeObjectFieldStart("pop");
-            json.writeStringField("queue", Bench.SOURCE);
-            json.writeStringField("consumerGroup", group);
-            json.writeStringField("subscriptionMode", "all");
-            json.writeNumberField("batch", batch);
-            json.writeEndObject();
-        }
         if (!full) {
             return;
         }
@@ -128,7 +105,7 @@ final class StepComparison implements Comparison {
             to.setInt(2, number * OWN_PARTITIONS + (int) (round % OWN_PARTITIONS));
             to.setString(3, name + "-" + number + "-" + round + "-");
             if (!full) {
-                to.setInt(4, batch);
+                to.setInt(4, 1);
             }
             return 1;
         }, full ? "select lim.step(?, ?, ?)" : "select lim.step_ack_push(?, ?, ?, ?)");

@@ -27,13 +27,8 @@ final class WakeScenario implements Scenario {
     }
 
     @Override
-    public boolean inShortMode() {
-        return true;
-    }
-
-    @Override
     public Result measure(Bench bench) throws Exception {
-        int rounds = bench.options().sized(150, 1000);
+        int rounds = 150;
         try (Product product = new Product(bench); Limit limit = new Limit(bench)) {
             run(bench, product, rounds / 5);
             run(bench, limit, rounds / 5);

@@ -15,13 +15,11 @@ import jakarta.transaction.TransactionManager;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.locks.LockSupport;
 import javax.sql.XAConnection;
 import org.apache.activemq.artemis.api.core.QueueConfiguration;
 import org.apache.activemq.artemis.api.core.RoutingType;
@@ -38,7 +36,6 @@ import org.postgresql.xa.PGXADataSource;
 final class ArtemisJobs implements Jobs {
     private static final int BUFFER_NANOS = 200_000;
 
-    private final Duration work;
     private final EmbeddedActiveMQ broker = new EmbeddedActiveMQ();
     private final ActiveMQConnectionFactory factory = new ActiveMQConnectionFactory("vm://0?consumerWindowSize=16384");
     private final List<XAConnection> databases = new ArrayList<>();
@@ -47,8 +44,7 @@ final class ArtemisJobs implements Jobs {
     private volatile boolean running;
     private long added;
 
-    ArtemisJobs(Bench bench, Duration work) throws Exception {
-        this.work = work;
+    ArtemisJobs(Bench bench) throws Exception {
         bench.execute("drop table if exists " + table());
         Path folder = Files.createTempDirectory(Path.of(System.getProperty("test.build.directory")), "artemis");
         Configuration configuration = new ConfigurationImpl().setSecurityEnabled(false).addAcceptorConfiguration("vm", "vm://0")
@@ -114,7 +110,6 @@ final class ArtemisJobs implements Jobs {
                 transactions.begin();
                 transactions.getTransaction().enlistResource(session.getXAResource());
                 if (consumer.receive(100) instanceof TextMessage job) {
-                    LockSupport.parkNanos(work.toNanos());
                     transactions.getTransaction().enlistResource(database.getXAResource());
                     insert.setString(1, job.getJMSCorrelationID());
                     insert.execute();

@@ -9,18 +9,15 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 
 /** db-scheduler with lock-and-fetch, its strategy for high throughput. A completion handler commits the job's work with its removal. */
 final class SchedulerJobs implements Jobs {
     private final Bench bench;
-    private final Duration work;
     private final HikariDataSource pool = new HikariDataSource();
     private Scheduler scheduler;
 
-    SchedulerJobs(Bench bench, Duration work) throws SQLException {
+    SchedulerJobs(Bench bench) throws SQLException {
         this.bench = bench;
-        this.work = work;
         bench.execute("""
             drop table if exists scheduled_tasks, next_tasks, jobs_scheduler;
             create table scheduled_tasks (task_name text, task_instance text, task_data bytea, execution_time timestamptz not null,
@@ -48,10 +45,9 @@ final class SchedulerJobs implements Jobs {
 
     @Override
     public void start() {
-        scheduler = Scheduler.create(pool, Tasks.custom("job", Void.class).execute((instance, context) -> {
-            LockSupport.parkNanos(work.toNanos());
-            return (complete, operations) -> commit(complete.getExecution());
-        })).threads(AT_ONCE).pollUsingLockAndFetch(1.0, 4.0).pollingInterval(Duration.ofMillis(100)).build();
+        scheduler = Scheduler.create(pool, Tasks.custom("job", Void.class)
+                .execute((instance, context) -> (complete, operations) -> commit(complete.getExecution())))
+            .threads(AT_ONCE).pollUsingLockAndFetch(1.0, 4.0).pollingInterval(Duration.ofMillis(100)).build();
         scheduler.start();
     }
 

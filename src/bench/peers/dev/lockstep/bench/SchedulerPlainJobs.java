@@ -1,7 +1,6 @@
 package dev.lockstep.bench;
 
 import com.github.kagkarlsson.scheduler.Scheduler;
-import com.github.kagkarlsson.scheduler.SchedulerBuilder;
 import com.github.kagkarlsson.scheduler.logging.LogLevel;
 import com.github.kagkarlsson.scheduler.task.FailureHandler.OnFailureRetryLater;
 import com.github.kagkarlsson.scheduler.task.helper.Tasks;
@@ -13,7 +12,6 @@ import java.util.function.IntConsumer;
 /** One-time tasks of db-scheduler, with the settings of {@link SchedulerJobs}. */
 final class SchedulerPlainJobs implements PlainJobs {
     private final Bench bench;
-    private boolean hasPriorities;
 
     SchedulerPlainJobs(Bench bench) throws SQLException {
         this.bench = bench;
@@ -21,29 +19,17 @@ final class SchedulerPlainJobs implements PlainJobs {
             drop table if exists plain_tasks;
             create table plain_tasks (task_name text, task_instance text, task_data bytea, execution_time timestamptz not null,
                 picked boolean not null, picked_by text, last_success timestamptz, last_failure timestamptz, consecutive_failures int,
-                last_heartbeat timestamptz, version bigint not null, priority smallint, primary key (task_name, task_instance));
+                last_heartbeat timestamptz, version bigint not null, primary key (task_name, task_instance));
             create index on plain_tasks (execution_time);
             create index on plain_tasks (last_heartbeat)""");
     }
 
     @Override
-    public void add(int jobs, int priorities) throws SQLException {
-        hasPriorities = priorities > 1;
+    public void add(int jobs) throws SQLException {
         bench.execute("""
-            insert into plain_tasks (task_name, task_instance, task_data, execution_time, picked, version, priority)
-            select 'job', n, '%s', clock_timestamp(), false, 1, mod(n, %d) from generate_series(0, %d) n"""
-            .formatted(Jobs.PAYLOAD, priorities, jobs - 1));
-        if (hasPriorities) {
-            bench.execute("create index on plain_tasks (priority desc, execution_time)");
-        }
+            insert into plain_tasks (task_name, task_instance, task_data, execution_time, picked, version)
+            select 'job', n, '%s', clock_timestamp(), false, 1 from generate_series(0, %d) n""".formatted(Jobs.PAYLOAD, jobs - 1));
         bench.execute("analyze plain_tasks");
-    }
-
-    /** Marks all tasks as picked by a dead scheduler. A new scheduler looks for such tasks when it starts. */
-    @Override
-    public void abandon(int jobs) throws SQLException {
-        bench.execute("update plain_tasks set picked = true, picked_by = 'gone', last_heartbeat = now() - interval '1 day';"
-            + " analyze plain_tasks");
     }
 
     @Override
@@ -51,11 +37,10 @@ final class SchedulerPlainJobs implements PlainJobs {
         HikariDataSource pool = new HikariDataSource();
         pool.setDataSource(bench.postgres().dataSource());
         pool.setMaximumPoolSize(Jobs.AT_ONCE + 2);
-        SchedulerBuilder builder = Scheduler.create(pool, Tasks.oneTime("job").onFailure(new OnFailureRetryLater<>(Duration.ofSeconds(1)))
+        Scheduler scheduler = Scheduler.create(pool, Tasks.oneTime("job").onFailure(new OnFailureRetryLater<>(Duration.ofSeconds(1)))
                 .execute((instance, context) -> job.accept(Integer.parseInt(instance.getId()))))
             .tableName("plain_tasks").threads(Jobs.AT_ONCE).pollUsingLockAndFetch(1.0, 4.0).pollingInterval(Duration.ofMillis(100))
-            .failureLogging(LogLevel.OFF, false);
-        Scheduler scheduler = (hasPriorities ? builder.enablePriority() : builder).build();
+            .failureLogging(LogLevel.OFF, false).build();
         scheduler.start();
         return () -> {
             try (pool) {

@@ -11,8 +11,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ResultTest {
-    private static final Comparison PUSHES = new PushComparison("push-10x16", 10, 16);
-
     private static Totals totals(long operations, long items, double seconds, long eachMillis, Usage usage) {
         Latencies latencies = new Latencies();
         for (int i = 0; i < operations; i++) {
@@ -21,14 +19,14 @@ class ResultTest {
         return new Totals(operations, items, seconds, latencies, usage);
     }
 
-    private static Result result(int perSecond) {
-        return Result.of(new ClosedLoop("push-10x16", true, 16, perSecond, PUSHES),
+    private static Result result() {
+        return Result.of("push-10x16", "messages", "limit", 16,
                 totals(200, 2000, 4, 6, new Usage(0.5, 0.25, 0.125, 40_000)), totals(500, 5000, 5, 2, new Usage(0, 0.5, 0.25, 50_000)));
     }
 
     @Test
     void writesJsonAsAListOfFlatObjects() throws Exception {
-        JsonNode list = Json.read(Report.json(List.of(result(0).withRoundTrips(1.5))));
+        JsonNode list = Json.read(Report.json(List.of(result())));
         assertTrue(list.isArray());
         JsonNode one = list.get(0);
         List<String> names = new ArrayList<>();
@@ -37,7 +35,6 @@ class ResultTest {
                 "items_per_operation", "p50_ms", "p99_ms", "limit_p50_ms", "limit_p99_ms", "server_cpu_s_per_1000",
                 "database_cpu_s_per_1000", "client_cpu_s_per_1000", "limit_database_cpu_s_per_1000",
                 "limit_client_cpu_s_per_1000", "wal_bytes", "limit_wal_bytes",
-                "round_trips",
                 "limit_server_cpu_s_per_1000"), names);
         assertEquals("push-10x16", one.get("scenario").textValue());
         assertEquals(500, one.get("per_s").doubleValue());
@@ -51,13 +48,12 @@ class ResultTest {
         assertEquals(1, one.get("limit_database_cpu_s_per_1000").doubleValue());
         assertEquals(200, one.get("wal_bytes").doubleValue());
         assertEquals(100, one.get("limit_wal_bytes").doubleValue());
-        assertEquals(1.5, one.get("round_trips").doubleValue());
     }
 
     @Test
     void comparesOnlyLatenciesAtAFixedRate() {
-        assertEquals(null, result(50).ratio());
-        assertEquals(3.0, result(50).timesLimitP50());
+        assertEquals(null, result().withoutRatio().ratio());
+        assertEquals(3.0, result().withoutRatio().timesLimitP50());
     }
 
     @Test
@@ -66,7 +62,6 @@ class ResultTest {
         JsonNode one = Json.read(Report.json(List.of(alone))).get(0);
         assertTrue(one.get("ratio").isNull());
         assertTrue(one.get("limit_per_s").isNull());
-        assertTrue(one.get("round_trips").isNull());
         assertFalse(Report.line(alone).contains("null"));
     }
 
@@ -89,29 +84,8 @@ class ResultTest {
 
     @Test
     void writesAllLinesOfTheTableWithTheSameNumberOfCells() {
-        List<Long> cells = Report.table(List.of(result(0), result(50))).lines().map(line -> line.chars().filter(c -> c == '|').count())
+        List<Long> cells = Report.table(List.of(result(), result().withoutRatio())).lines().map(line -> line.chars().filter(c -> c == '|').count())
                 .distinct().toList();
         assertEquals(1, cells.size(), cells.toString());
-    }
-
-    @Test
-    void theMedianIsTheRunWithTheMiddleRatio() {
-        Result median = Result.median(List.of(run(900, 1000), run(100, 1000), run(50, 100)));
-
-        assertEquals(50.0, median.perS());
-        assertEquals("median of 0.90, 0.10, 0.50", median.note());
-    }
-
-    @Test
-    void aSingleRunStaysAsItIs() {
-        assertEquals(run(1, 2), Result.median(List.of(run(1, 2))));
-    }
-
-    private static Result run(int jobs, int peersJobs) {
-        return Result.of("jobs-1", "jobs", "peer", 1, inOneSecond(jobs), inOneSecond(peersJobs));
-    }
-
-    private static Totals inOneSecond(int jobs) {
-        return new Totals(jobs, jobs, 1, new Latencies(), Usage.NONE);
     }
 }
