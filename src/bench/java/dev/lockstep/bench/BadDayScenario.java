@@ -10,13 +10,9 @@ record BadDayScenario(String name) implements Scenario {
     private static final Backlog STORM = new Backlog(2100, 2000, 100);
 
     @Override
-    public Needs needs() {
-        return Needs.SERVER;
-    }
-
-    @Override
     public Result measure(Bench bench) throws Exception {
-        PlainScenario.warmUp(bench, PlainScenario.CLIENT);
+        WarmUp.run(bench, name, length -> PlainTurn.take(bench, PlainScenario.CLIENT, STORM));
+        WarmUp.run(bench, JobScenario.SCHEDULER, length -> PlainTurn.take(bench, PlainScenario.SCHEDULER, STORM));
         Totals products = Totals.none();
         Totals peers = Totals.none();
         long first = 0;

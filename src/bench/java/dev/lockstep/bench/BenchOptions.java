@@ -11,12 +11,12 @@ import java.util.function.UnaryOperator;
  * @param scenarios names of scenarios; empty for all
  * @param slices how many slices each side of a scenario gets
  * @param slice the length of a slice
- * @param firstWarmUp the longest warm-up of a system before its first measurement
- * @param warmUp the longest warm-up of each side before each later measurement
+ * @param warmUp the time that each side has for its warm-up
+ * @param warmUpReserve further time, which all warm-ups on a server share. What a side does not need of its own is added
  * @param commitDelay how much longer each commit in the database takes
  * @param postgres the folder with the programs of an installed PostgreSQL; empty for the embedded one
  */
-record BenchOptions(List<String> scenarios, int slices, Duration slice, Duration firstWarmUp, Duration warmUp, Duration commitDelay,
+record BenchOptions(List<String> scenarios, int slices, Duration slice, Duration warmUp, Duration warmUpReserve, Duration commitDelay,
         String postgres) {
 
     /** Reads the options from system properties such as {@code bench.slices}. */
@@ -24,8 +24,8 @@ record BenchOptions(List<String> scenarios, int slices, Duration slice, Duration
         return new BenchOptions(names(text(property, "bench.scenarios", "")),
                 (int) number(property, "bench.slices", 3),
                 Duration.ofMillis(number(property, "bench.slice-ms", 3000)),
-                Duration.ofMillis(number(property, "bench.first-warm-up-ms", 80_000)),
-                Duration.ofMillis(number(property, "bench.warm-up-ms", 6000)),
+                Duration.ofMillis(number(property, "bench.warm-up-ms", 12_000)),
+                Duration.ofMillis(number(property, "bench.warm-up-reserve-ms", 600_000)),
                 Duration.ofMillis(Integer.parseUnsignedInt(text(property, "bench.commit-delay-ms", "0"))),
                 text(property, "bench.postgres", ""));
     }

@@ -3,6 +3,8 @@ package dev.lockstep.bench;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.lockstep.bench.Scenario.Needs;
+import dev.lockstep.bench.jobs.JobHandlers;
+import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.ServerProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,93 +12,75 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Runs the scenarios. {@code mvn verify} skips this class because of its name; the profile {@code bench} runs only this class. */
 class Benchmark {
     private static final Path FOLDER = Path.of(System.getProperty("test.build.directory"), "bench");
-
-    private static final int WARMING = 8;
-    private static final int WARM_UP_GROUP = 20;
+    /** The default, and a connection for each slot of the handlers. */
+    private static final String POOL_WITH_HANDLERS = "80";
 
     private final BenchOptions options = BenchOptions.of(System::getProperty);
-    private final List<Scenario> scenarios = Scenarios.chosen(options);
     private final String checkout = System.getProperty("bench.baseline", "");
+    private final List<Result> results = new ArrayList<>();
+    private final List<String> failed = new ArrayList<>();
 
     @Test
     void run() throws Exception {
         String head = head();
-        List<Result> results = measure(head);
-        Report.write(FOLDER, head, results);
-        System.out.println(head + System.lineSeparator() + Report.table(results));
-    }
-
-    private List<Result> measure(String head) throws Exception {
-        List<Result> results = new ArrayList<>();
-        boolean hasOnlyJobs = scenarios.stream().allMatch(one -> one.needs() == Needs.JOB_SERVER);
-        try (ServerProcess server = hasOnlyJobs ? null : Bench.prepared(options, ServerProcess.named("bench")).start();
-                Baseline baseline = hasOnlyJobs || checkout.isEmpty() ? null : new Baseline(options, Path.of(checkout))) {
-            Bench bench = hasOnlyJobs ? jobServer() : Bench.of(options, server);
-            assertDurable(bench);
-            boolean mustPrepare = scenarios.stream().anyMatch(one -> one.needs() == Needs.WARM_SERVER);
-            for (Scenario scenario : scenarios) {
-                if (mustPrepare && scenario.needs() != Needs.UNUSED_SERVER) {
-                    prepare(bench, baseline);
-                    mustPrepare = false;
-                }
-                long start = System.nanoTime();
-                results.add(scenario.needs() == Needs.JOB_SERVER ? measureJobs(scenario)
-                    : baseline == null ? scenario.measure(bench) : baseline.measure(scenario, bench));
-                System.out.printf("%s (%.0f s)%n", Report.line(results.get(results.size() - 1)), (System.nanoTime() - start) / 1e9);
-                // keep the results so far, even if the next scenario fails
-                Report.write(FOLDER, head, results);
+        Map<Boolean, List<Scenario>> byUnused = Scenarios.chosen(options).stream()
+                .collect(Collectors.partitioningBy(scenario -> scenario.needs() == Needs.UNUSED_SERVER));
+        if (!byUnused.get(true).isEmpty()) {
+            try (ServerProcess server = Bench.prepared(options, ServerProcess.named("bench-unused")).start()) {
+                measure(head, byUnused.get(true), Bench.of(options, server), null);
             }
-        } finally {
-            JobScenario.end();
         }
-        return results;
+        if (!byUnused.get(false).isEmpty()) {
+            try (ServerProcess server = startWithHandlers(Path.of(System.getProperty("test.war")).getParent(), "bench");
+                    ServerProcess baseline = checkout.isEmpty() ? null : startWithHandlers(Path.of(checkout, "target"), "bench-baseline")) {
+                measure(head, byUnused.get(false), Bench.of(options, server), baseline == null ? null : Bench.of(options, baseline));
+            }
+        }
+        System.out.println(head + System.lineSeparator() + Report.table(results));
+        assertEquals(List.of(), failed, "scenarios that failed");
     }
 
-    private void prepare(Bench bench, Baseline baseline) throws Exception {
-        // its tables would keep the vacuum busy on this side alone
-        if (baseline == null || !scenarios.stream().allMatch(one -> one instanceof ClosedLoop || one.needs() != Needs.WARM_SERVER)) {
-            bench.makeLimit();
-        }
-        for (Bench build : baseline == null ? List.of(bench) : List.of(bench, baseline.bench())) {
-            build.fillSource();
-            warmUp(build);
-        }
+    private ServerProcess startWithHandlers(Path target, String name) {
+        return Bench.prepared(options, ServerProcess.builtIn(target, name)).with("LOCKSTEP_POOL_MAX", POOL_WITH_HANDLERS)
+                .running(LockstepArchive.fileWith(target.resolve("lockstep.war"), JobHandlers.class.getPackageName())).start();
     }
 
-    private Result measureJobs(Scenario scenario) throws Exception {
-        return !checkout.isEmpty() && scenario instanceof JobScenario jobs
-            ? jobs.measureBeside(jobServer(), JobScenario.serverOf(Path.of(checkout, "target"), options)) : scenario.measure(jobServer());
-    }
-
-    private Bench jobServer() {
-        return JobScenario.serverOf(Path.of(System.getProperty("test.war")).getParent(), options);
+    private void measure(String head, List<Scenario> scenarios, Bench bench, Bench baseline) throws Exception {
+        assertDurable(bench);
+        boolean isFilled = false;
+        for (Scenario scenario : scenarios) {
+            long start = System.nanoTime();
+            if (scenario.needs() == Needs.FILLED_SERVER && !isFilled) {
+                for (Bench build : baseline == null ? List.of(bench) : List.of(bench, baseline)) {
+                    build.makeLimit();
+                    build.fillSource();
+                }
+                isFilled = true;
+            }
+            try {
+                Result result = baseline == null ? scenario.measure(bench) : scenario.measureBeside(bench, baseline);
+                results.add(result);
+                System.out.printf("%s (%.0f s)%n", Report.line(result), (System.nanoTime() - start) / 1e9);
+            } catch (Exception | AssertionError failure) {
+                // the next scenarios still get the warm server
+                failure.printStackTrace();
+                failed.add(scenario.name());
+            }
+            Report.write(FOLDER, head, results);
+        }
     }
 
     /** Without durability the results would mean nothing. */
     private static void assertDurable(Bench bench) throws Exception {
         for (String setting : List.of("fsync", "synchronous_commit", "full_page_writes")) {
             assertEquals("on", bench.ask("show " + setting), setting);
-        }
-    }
-
-    /** Runs all kinds of calls side by side until the JVM has compiled the hot code. On two processors that takes minutes. */
-    private void warmUp(Bench bench) throws Exception {
-        List<Worker> workers = new ArrayList<>();
-        for (Comparison sides : List.of(new PushComparison("warm-up-push", 10, WARMING),
-                new StepComparison("warm-up", true, WARM_UP_GROUP))) {
-            sides.prepare(bench);
-            for (int i = 0; i < WARMING; i++) {
-                workers.add(sides.product(bench, i));
-            }
-        }
-        WarmUp.run(bench, options.firstWarmUp(), length -> Load.closedLoop(workers, length));
-        for (Worker worker : workers) {
-            worker.close();
         }
     }
 

@@ -53,14 +53,25 @@ record CampaignScenario(boolean hasTimers) implements ByTurns {
     }
 
     @Override
-    public Totals turn(Bench bench, int number) throws Exception {
+    public int turns(BenchOptions options) {
+        return 1;
+    }
+
+    @Override
+    public void prepare(Bench bench) throws IOException {
+        prepare(bench, name());
+        prepare(bench, orders());
+    }
+
+    private String orders() {
+        return name() + "-orders";
+    }
+
+    @Override
+    public Totals turn(Bench bench, boolean isWarmUp) throws Exception {
         TestDatabase database = bench.postgres();
-        String orders = name() + "-orders";
-        int messages = number == 0 ? MESSAGES / 5 : MESSAGES;
-        if (number == 0) {
-            prepare(bench, name());
-            prepare(bench, orders);
-        }
+        String orders = orders();
+        int messages = isWarmUp ? MESSAGES / 5 : MESSAGES;
         int turn = (int) database.number("select txid_current() % 1000000000");
         String table = hasTimers ? "lockstep.timer" : "lockstep.delayed_message";
         database.execute("vacuum " + table);
@@ -70,9 +81,11 @@ record CampaignScenario(boolean hasTimers) implements ByTurns {
         if (database.number("select count(*) where clock_timestamp() > ?::timestamptz", due) > 0) {
             throw new IllegalStateException("the campaign was due before it was stored");
         }
+        // other scenarios leave rows in the table
+        String waiting = "select count(*) from (select from " + table + " where starts_with(transaction_id, ?) limit 1) one";
         Usage before = bench.usage();
         Awaitility.await().atMost(Duration.ofMinutes(10)).pollInterval(Duration.ofMillis(500))
-            .until(() -> database.number("select count(*) from (select from " + table + " limit 1) one") == 0);
+            .until(() -> database.number(waiting, turn + "-") == 0);
         Usage used = bench.usage().minus(before);
 
         String campaign = "from (" + LATE + ") campaign";

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.NullMarked;
 
@@ -22,9 +23,13 @@ record CancelScenario(String name, boolean isOrdered) implements Scenario {
     /** Of ten jobs, so many are wrong. */
     private static final int WRONG_OF_TEN = 8;
     private static final int PUSHED_AT_ONCE = 1000;
+    private static final int WARM_UP_PART = 20;
     private static final int WORKERS = 4;
     private static final Duration SHORT_SLICE = Duration.ofMillis(250);
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    private record Cancellation(Totals pages, Totals others) {
+    }
 
     @Override
     public Result measure(Bench bench) throws Exception {
@@ -33,8 +38,7 @@ record CancelScenario(String name, boolean isOrdered) implements Scenario {
             others.add(new PushPopAckWorker(bench, name + "-other", "reader", 100, i, WORKERS));
         }
         try {
-            WarmUp.run(bench, bench.options().warmUp(), length -> Load.closedLoop(others, length));
-            cancel(bench, fill(bench, "warm-up", WRONG / 10));
+            WarmUp.run(bench, name, length -> cancelBeside(bench, others, fill(bench, WRONG / WARM_UP_PART)));
             return measure(bench, others);
         } finally {
             for (Worker worker : others) {
@@ -44,30 +48,34 @@ record CancelScenario(String name, boolean isOrdered) implements Scenario {
     }
 
     private Result measure(Bench bench, List<Worker> others) throws Exception {
-        Totals alone = Totals.none();
-        Totals beside = Totals.none();
-        Totals pages = Totals.none();
-        for (int turn = 0; turn < bench.options().slices(); turn++) {
-            String queue = fill(bench, Integer.toString(turn), WRONG);
-            alone = alone.plus(Load.closedLoop(others, bench.options().slice()));
-            FutureTask<Totals> walk = new FutureTask<>(() -> cancel(bench, queue));
-            new Thread(walk).start();
-            while (!walk.isDone()) {
-                beside = beside.plus(Load.closedLoop(others, SHORT_SLICE));
-            }
-            pages = pages.plus(walk.get());
-        }
-        if (pages.items() != (long) WRONG * bench.options().slices()) {
+        String queue = fill(bench, WRONG);
+        Usage before = bench.usage();
+        Totals alone = Load.closedLoop(others, bench.options().slice().multipliedBy(bench.options().slices()))
+            .using(bench.usage().minus(before));
+        Cancellation cancellation = cancelBeside(bench, others, queue);
+        Totals pages = cancellation.pages();
+        if (pages.items() != WRONG) {
             throw new IllegalStateException(pages.items() + " jobs were cancelled");
         }
-        return Result.of(name, "jobs of another queue", "no cancellation", WORKERS, beside, alone).withNote(String.format(Locale.ROOT,
-            "%,d cancellations in %.1f s; the longest page took %.0f ms", WRONG, pages.seconds() / bench.options().slices(),
-            pages.latencies().percentileMillis(1)));
+        return Result.of(name, "jobs of another queue", "no cancellation", WORKERS, cancellation.others(), alone)
+            .withNote(String.format(Locale.ROOT, "%,d cancellations in %.1f s; the longest page took %.0f ms", WRONG, pages.seconds(),
+                pages.latencies().percentileMillis(1)));
+    }
+
+    private static Cancellation cancelBeside(Bench bench, List<Worker> others, String queue) throws Exception {
+        Usage before = bench.usage();
+        FutureTask<Totals> walk = new FutureTask<>(() -> cancel(bench, queue));
+        new Thread(walk).start();
+        Totals beside = Totals.none();
+        while (!walk.isDone()) {
+            beside = beside.plus(Load.closedLoop(others, SHORT_SLICE));
+        }
+        return new Cancellation(walk.get(), beside.using(bench.usage().minus(before)));
     }
 
     /** Returns a new queue with a group, and a backlog that has so many wrong jobs. */
-    private String fill(Bench bench, String suffix, int wrong) throws IOException {
-        String queue = name + "-" + suffix;
+    private String fill(Bench bench, int wrong) throws IOException {
+        String queue = name + "-" + UUID.randomUUID();
         int jobs = wrong / WRONG_OF_TEN * 10;
         try (HttpConnection http = bench.http()) {
             http.post("/api/v1/configure", Bodies.object(json -> {

@@ -60,12 +60,17 @@ class ClientPlainJobs implements PlainJobs {
             .batchAcks(isBatched);
         // only where it has an effect, so that work queues also run with libraries that lack it
         if (isBatched && isOrdered) {
-            subscription = subscription.messagesPerAck(100);
+            subscription = subscription.messagesPerAck(PlainScenario.MESSAGES_PER_ACK);
         }
         return client.consume(subscription, (message, delivery) -> {
             job.accept(message.as(Job.class).number());
             return null;
         });
+    }
+
+    @Override
+    public boolean isOrdered() {
+        return isOrdered;
     }
 
     @Override

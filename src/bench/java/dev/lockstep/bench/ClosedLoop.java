@@ -14,12 +14,23 @@ import java.util.List;
 record ClosedLoop(String name, int connections, Comparison sides) implements Scenario {
 
     @Override
+    public Needs needs() {
+        return Needs.FILLED_SERVER;
+    }
+
+    @Override
     public Result measure(Bench bench) throws Exception {
         return measure(bench, bench, null);
     }
 
+    @Override
+    public Result measureBeside(Bench own, Bench baseline) throws Exception {
+        Scenario twin = Scenarios.all().stream().filter(other -> other.name().equals(name)).findFirst().orElseThrow();
+        return measure(own, baseline, ((ClosedLoop) twin).sides());
+    }
+
     /** @param twin the same work for another build, which is then the other side; else null */
-    Result measure(Bench bench, Bench others, Comparison twin) throws Exception {
+    private Result measure(Bench bench, Bench others, Comparison twin) throws Exception {
         sides.prepare(bench);
         if (twin != null) {
             twin.prepare(others);
@@ -45,8 +56,8 @@ record ClosedLoop(String name, int connections, Comparison sides) implements Sce
     private Result measure(Bench bench, List<Worker> product, Bench others, List<Worker> limit) throws Exception {
         Totals products = Totals.none();
         Totals limits = Totals.none();
-        WarmUp.run(bench, bench.options().warmUp(), length -> slice(bench, product, length));
-        WarmUp.run(others, bench.options().warmUp(), length -> slice(others, limit, length));
+        WarmUp.run(bench, name, length -> slice(bench, product, length));
+        WarmUp.run(others, "the reference", length -> slice(others, limit, length));
         for (int i = 0; i < bench.options().slices(); i++) {
             products = products.plus(slice(bench, product, bench.options().slice()));
             limits = limits.plus(slice(others, limit, bench.options().slice()));

@@ -1,5 +1,6 @@
 package dev.lockstep.bench;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.lockstep.testing.TestDatabase;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,8 +12,12 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ConsumerJvm implements AutoCloseable {
     private static final String DONE = "Turn done: ";
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     enum Work { WORK_QUEUE, ONE_PARTITION, SOME_LONG_JOBS }
+
+    record Turn(long jobs, double seconds, Usage usage) {
+    }
 
     private final Process process;
 
@@ -30,10 +35,10 @@ final class ConsumerJvm implements AutoCloseable {
     Totals turn() throws IOException {
         process.getOutputStream().write(0);
         process.getOutputStream().flush();
-        String[] figures = process.inputReader().lines().peek(System.out::println).filter(line -> line.startsWith(DONE)).findFirst()
-            .orElseThrow(() -> new IOException("The consumers have ended")).substring(DONE.length()).split(" ", -1);
-        long jobs = Long.parseLong(figures[0]);
-        return new Totals(jobs, jobs, Double.parseDouble(figures[1]), new Latencies(), new Usage(0, Double.parseDouble(figures[2]), 0, 0));
+        String line = process.inputReader().lines().peek(System.out::println).filter(text -> text.startsWith(DONE)).findFirst()
+            .orElseThrow(() -> new IOException("The consumers have ended"));
+        Turn done = JSON.readValue(line.substring(DONE.length()), Turn.class);
+        return new Totals(done.jobs(), done.jobs(), done.seconds(), new Latencies(), done.usage());
     }
 
     @Override
@@ -53,10 +58,10 @@ final class ConsumerJvm implements AutoCloseable {
             case ONE_PARTITION -> PlainScenario.PARTITION;
             case SOME_LONG_JOBS -> SomeLongJobs.SIDE;
         };
-        WarmUp.run(bench, bench.options().firstWarmUp(), length -> PlainScenario.turn(bench, side, length));
+        WarmUp.run(bench, arguments[0], length -> PlainScenario.turn(bench, side, length));
         while (System.in.read() >= 0) {
             Totals done = PlainScenario.turn(bench, side, bench.options().slice());
-            System.out.println(DONE + done.items() + " " + done.seconds() + " " + done.usage().databaseCpu());
+            System.out.println(DONE + JSON.writeValueAsString(new Turn(done.items(), done.seconds(), done.usage())));
         }
         System.exit(0);
     }

@@ -28,12 +28,14 @@ class ConsumersBenchmark {
         String classPath = classPathOfBaseline();
         List<Work> kinds = options.scenarios().isEmpty() ? List.of(Work.WORK_QUEUE, Work.ONE_PARTITION, Work.SOME_LONG_JOBS)
             : options.scenarios().stream().map(Work::valueOf).toList();
+        Path target = Path.of(System.getProperty("bench.baseline"), "target");
         try (ServerProcess server = Bench.prepared(options, ServerProcess.named("bench-consumers")).start();
-                Baseline baseline = new Baseline(options, Path.of(System.getProperty("bench.baseline")))) {
+                ServerProcess othersServer = Bench.prepared(options, ServerProcess.builtIn(target, "bench-baseline")).start()) {
             Bench bench = Bench.of(options, server);
+            Bench baseline = Bench.of(options, othersServer);
             for (Work work : kinds) {
                 try (ConsumerJvm own = new ConsumerJvm(bench, work, TUNING, CLASS_PATH);
-                        ConsumerJvm other = new ConsumerJvm(baseline.bench(), work, TUNING, classPath)) {
+                        ConsumerJvm other = new ConsumerJvm(baseline, work, TUNING, classPath)) {
                     System.out.println(work + ", against the baseline: " + byTurns(own, other, options.slices()));
                 }
             }
@@ -62,9 +64,11 @@ class ConsumersBenchmark {
             owns = owns.plus(own.turn());
             others = others.plus(other.turn());
         }
-        double cpu = owns.perThousand(owns.usage().databaseCpu());
-        double othersCpu = others.perThousand(others.usage().databaseCpu());
-        return String.format(Locale.ROOT, "ratio %.2f, %.0f jobs a second; database CPU %.3f ms a job against %.3f, ratio %.2f",
-            owns.perSecond() / others.perSecond(), owns.perSecond(), cpu, othersCpu, cpu / othersCpu);
+        Result result = Result.of("defaults", "jobs", "baseline", Jobs.AT_ONCE, owns, others);
+        double cpu = result.databaseCpuS();
+        double othersCpu = result.limitDatabaseCpuS();
+        return String.format(Locale.ROOT, "ratio %.2f, %.0f jobs a second; database CPU %.3f ms a job against %.3f, ratio %.2f;"
+            + " compilers %.1f %% against %.1f %%%s", result.ratio(), result.perS(), cpu, othersCpu,
+            cpu / othersCpu, 100 * result.compilerShare(), 100 * result.limitCompilerShare(), Report.mark(result));
     }
 }

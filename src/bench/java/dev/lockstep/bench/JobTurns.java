@@ -28,10 +28,6 @@ final class JobTurns {
         return "select coalesce(pg_sequence_last_value('" + jobs.table() + "_id_seq'), 0)";
     }
 
-    void warmUp(Duration longest) throws Exception {
-        WarmUp.run(bench, longest, this::turn);
-    }
-
     /** Adds as many jobs as take about so long, and measures from the first row to the last. */
     Totals turn(Duration length) throws Exception {
         int count = (int) Math.max(Jobs.AT_ONCE, perSecond * length.toMillis() / 1000);

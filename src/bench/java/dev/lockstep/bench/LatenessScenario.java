@@ -1,6 +1,7 @@
 package dev.lockstep.bench;
 
 import dev.lockstep.testing.Http;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +23,10 @@ record LatenessScenario(String name) implements ByTurns {
     }
 
     @Override
-    public Totals turn(Bench bench, int number) {
+    public Totals turn(Bench bench, boolean isWarmUp) throws SQLException {
         Latencies lateness = new Latencies();
         Http http = Http.to(bench.httpPort());
+        Usage before = bench.usage();
         long start = System.nanoTime();
         while (System.nanoTime() - start < bench.options().slice().toNanos()) {
             String id = "late-" + System.nanoTime() + "-";
@@ -37,7 +39,7 @@ record LatenessScenario(String name) implements ByTurns {
                     .pollInterval(Duration.ofMillis(100)).until(() -> note(bench, id, due, lateness));
             }
         }
-        return new Totals(lateness.count(), lateness.count(), (System.nanoTime() - start) / 1e9, lateness, Usage.NONE);
+        return new Totals(lateness.count(), lateness.count(), (System.nanoTime() - start) / 1e9, lateness, bench.usage().minus(before));
     }
 
     /** Returns whether a message has come. */

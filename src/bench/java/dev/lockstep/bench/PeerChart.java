@@ -12,16 +12,18 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class PeerChart {
-    private static final List<String> PEERS = List.of(JobScenario.ARTEMIS, JobScenario.SCHEDULER);
+    private static final List<String> PEERS = List.of(JobScenario.ARTEMIS, JobScenario.SCHEDULER, PlainScenario.ARTEMIS);
     private static final Map<String, String> LABELS = Map.of(
         "jobs-ordered", "Handler, 100 ordered partitions",
-        "jobs-queues", "Handler, work queue to work queue",
         "jobs-1", "Handler, work queue",
         "jobs-16", "Handler, lists of 16",
-        "jobs-20ms", "Handler, 20 ms jobs",
-        "jobs-20ms-regular", "Handler, 20 ms jobs, regular mode",
         "jobs-spring", "Spring listener",
-        "jobs-spring-16", "Spring listener, lists of 16");
+        "jobs-spring-16", "Spring listener, lists of 16",
+        "jobs-spring-jms", "Spring @JmsListener",
+        "plain-client", "Plain, work queue",
+        "plain-client-batched", "Plain, with batchAcks",
+        "plain-partition", "Plain, one partition",
+        "plain-partition-batched", "Plain, 100 messages per ack");
     private static final int FIRST_ROW = 92;
     private static final int ROW_HEIGHT = 28;
     private static final int BAR_START = 280;
@@ -39,7 +41,7 @@ final class PeerChart {
         </style>
         <rect class="background" width="800" height="%1$d" rx="8"/>
         <text x="20" y="32" font-size="17" font-weight="bold">Job throughput of Lockstep relative to its peers</text>
-        <text x="20" y="54">Each job inserts a row, sends a message and is acknowledged. Longer bars are better.</text>
+        <text x="20" y="54">Plain jobs are only acknowledged. The others also insert a row and send a message.</text>
         %2$s</svg>
         """;
     private static final String HEADING = """
@@ -64,7 +66,8 @@ final class PeerChart {
     /** Returns the chart, or nothing if no job scenario was measured against a peer. */
     static Optional<String> svg(List<Result> results) {
         List<Result> shown = results.stream()
-            .filter(result -> result.scenario().startsWith("jobs-") && PEERS.contains(result.against()) && result.ratio() != null).toList();
+            .filter(result -> LABELS.containsKey(result.scenario()) && PEERS.contains(result.against()) && result.ratio() != null)
+            .toList();
         if (shown.isEmpty()) {
             return Optional.empty();
         }
@@ -72,11 +75,11 @@ final class PeerChart {
         long parity = BAR_START + Math.round(scale);
         StringBuilder body = new StringBuilder();
         int y = FIRST_ROW;
-        for (String peer : shown.stream().map(Result::against).distinct().sorted().toList()) {
+        for (String peer : PEERS.stream().filter(name -> shown.stream().anyMatch(one -> one.against().equals(name))).toList()) {
             body.append(String.format(Locale.ROOT, HEADING, y, peer, parity));
             for (Result result : shown.stream().filter(one -> one.against().equals(peer)).toList()) {
                 y += ROW_HEIGHT;
-                body.append(String.format(Locale.ROOT, ROW, y, LABELS.getOrDefault(result.scenario(), result.scenario()), BAR_START,
+                body.append(String.format(Locale.ROOT, ROW, y, LABELS.get(result.scenario()) + Report.mark(result), BAR_START,
                     Math.round(result.ratio() * scale), parity, result.ratio(), result.perS(), result.limitPerS()));
             }
             y += ROW_HEIGHT + ROW_HEIGHT / 2;

@@ -9,13 +9,20 @@ interface PlainJobs {
     /** Sets a system up. */
     interface Side {
         PlainJobs open(Bench bench) throws Exception;
+
+        /** Frees what its turns have shared. */
+        default void close() throws Exception {
+        }
     }
 
     /** Adds the jobs 0 to {@code jobs - 1}. */
     void add(int jobs) throws Exception;
 
-    /** Runs {@link Jobs#AT_ONCE} jobs at once until the result is closed. */
+    /** Runs jobs until the result is closed: {@link Jobs#AT_ONCE} at once, unless they are ordered. */
     AutoCloseable start(IntConsumer job) throws Exception;
+
+    /** Whether the jobs must run in the order of their numbers. */
+    boolean isOrdered();
 
     /** How many jobs are not completed. */
     long left();

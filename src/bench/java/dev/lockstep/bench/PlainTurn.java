@@ -9,7 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 
-/** One turn of one side with plain jobs. It checks that each job has succeeded once or is still stored. */
+/** One turn of one side with plain jobs. It checks that each job has succeeded once or is still stored, and their order. */
 @NullMarked
 final class PlainTurn {
     /**
@@ -29,6 +29,7 @@ final class PlainTurn {
     private final long[] succeededAt;
     private final CountDownLatch done = new CountDownLatch(1);
     private int successes;
+    private int outOfOrder;
     private long start;
     private Usage used = Usage.NONE;
 
@@ -48,7 +49,7 @@ final class PlainTurn {
             assertTrue(turn.done.await(5, TimeUnit.MINUTES), "the jobs do not finish");
             turn.used = bench.usage().minus(before);
         }
-        turn.check(jobs.left());
+        turn.check(jobs);
         return turn;
     }
 
@@ -61,6 +62,9 @@ final class PlainTurn {
 
     private synchronized void succeed(int job) {
         succeeded.set(job);
+        if (job != successes) {
+            outOfOrder++;
+        }
         if (successes < succeededAt.length) {
             succeededAt[successes] = System.nanoTime();
         }
@@ -69,9 +73,12 @@ final class PlainTurn {
         }
     }
 
-    private synchronized void check(long left) {
+    private synchronized void check(PlainJobs jobs) {
         assertEquals(succeeded.cardinality(), successes, "successes");
-        assertEquals(backlog.jobs() - successes, left, "jobs that are left");
+        assertEquals(backlog.jobs() - successes, jobs.left(), "jobs that are left");
+        if (jobs.isOrdered()) {
+            assertEquals(0, outOfOrder, "jobs out of order");
+        }
     }
 
     /** Leaves out the startup of the consumers. */

@@ -14,8 +14,8 @@ final class Report {
     private static final String HEAD = """
             | scenario | ratio | p50 / limit's | per second | limit | unit | p50 ms | p99 ms | limit p50 | limit p99 \
             | server CPU s | database CPU s | client CPU s | limit's database CPU s | limit's client CPU s \
-            | WAL bytes | limit's WAL | limit's server CPU s | note |
-            |---|--:|--:|--:|--:|---|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|---|""";
+            | WAL bytes | limit's WAL | limit's server CPU s | compilers % | limit's compilers % | note |
+            |---|--:|--:|--:|--:|---|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|---|""";
 
     private Report() {
     }
@@ -27,7 +27,8 @@ final class Report {
 
     /** A result as a line of the table. */
     static String line(Result result) {
-        return String.join(" ", "|", result.scenario(), "|", number("%.2f", result.ratio()), "|", number("%.1f", result.timesLimitP50()),
+        return String.join(" ", "|", result.scenario() + mark(result),
+                "|", number("%.2f", result.ratio()), "|", number("%.1f", result.timesLimitP50()),
                 "|", number("%,.0f", result.perS()), "|", number("%,.0f", result.limitPerS()), "|", result.unit(),
                 "|", number("%.2f", result.p50Ms()), "|", number("%.2f", result.p99Ms()), "|", number("%.2f", result.limitP50Ms()),
                 "|", number("%.2f", result.limitP99Ms()), "|", number("%.2f", result.serverCpuS()),
@@ -35,7 +36,13 @@ final class Report {
                 "|", number("%.2f", result.limitDatabaseCpuS()), "|", number("%.2f", result.limitClientCpuS()),
                 "|", number("%,.0f", result.walBytes()),
                 "|", number("%,.0f", result.limitWalBytes()),
-                "|", number("%.2f", result.limitServerCpuS()), "|", result.note(), "|");
+                "|", number("%.2f", result.limitServerCpuS()), "|", number("%.1f", 100 * result.compilerShare()),
+                "|", number("%.1f", 100 * result.limitCompilerShare()), "|", result.note(), "|");
+    }
+
+    /** What follows the name of a result. */
+    static String mark(Result result) {
+        return result.isQuiet() ? "" : " (not quiet)";
     }
 
     private static String number(String format, Double value) {

@@ -29,6 +29,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
  * @param walBytes bytes of write-ahead log for each operation
  * @param limitWalBytes the same for the limit
  * @param limitServerCpuS CPU seconds of the server in the limit's slices; with a baseline, of that server
+ * @param compilerShare the JIT compilers' share of the CPU in the product's slices, from 0 to 1
+ * @param limitCompilerShare the same in the limit's slices
  * @param note figures that have no column, in words; empty for most scenarios
  */
 @JsonPropertyOrder({"scenario", "ratio", "per_s", "limit_per_s"})
@@ -40,7 +42,8 @@ record Result(String scenario, Double ratio, @JsonProperty("per_s") Double perS,
         @JsonProperty("limit_database_cpu_s_per_1000") Double limitDatabaseCpuS,
         @JsonProperty("limit_client_cpu_s_per_1000") Double limitClientCpuS, @JsonProperty("wal_bytes") Double walBytes,
         @JsonProperty("limit_wal_bytes") Double limitWalBytes,
-        @JsonProperty("limit_server_cpu_s_per_1000") Double limitServerCpuS, @JsonInclude(JsonInclude.Include.NON_EMPTY) String note) {
+        @JsonProperty("limit_server_cpu_s_per_1000") Double limitServerCpuS, @JsonProperty("compiler_share") double compilerShare,
+        @JsonProperty("limit_compiler_share") double limitCompilerShare, @JsonInclude(JsonInclude.Include.NON_EMPTY) String note) {
     private static final double HALF = 0.5;
     private static final double NEARLY_ALL = 0.99;
 
@@ -56,11 +59,16 @@ record Result(String scenario, Double ratio, @JsonProperty("per_s") Double perS,
                 product.perThousand(product.usage().serverCpu()), product.perThousand(product.usage().databaseCpu()),
                 product.perThousand(product.usage().clientCpu()), limit.perThousand(limit.usage().databaseCpu()),
                 limit.perThousand(limit.usage().clientCpu()), perOperation(product), perOperation(limit),
-                limit.perThousand(limit.usage().serverCpu()), "");
+                limit.perThousand(limit.usage().serverCpu()), product.usage().compilerShare(), limit.usage().compilerShare(), "");
     }
 
     private static Double perOperation(Totals side) {
         return side.operations() == 0 ? null : (Double) ((double) side.usage().walBytes() / side.operations());
+    }
+
+    /** Whether the JIT compilers were quiet on both sides. */
+    boolean isQuiet() {
+        return Math.max(compilerShare, limitCompilerShare) <= WarmUp.QUIET;
     }
 
     /** The product's median duration divided by the limit's, or null. */
@@ -72,12 +80,12 @@ record Result(String scenario, Double ratio, @JsonProperty("per_s") Double perS,
     Result withoutRatio() {
         return new Result(scenario, null, perS, limitPerS, unit, against, connections, operations, itemsPerOperation, p50Ms, p99Ms,
                 limitP50Ms, limitP99Ms, serverCpuS, databaseCpuS, clientCpuS, limitDatabaseCpuS, limitClientCpuS, walBytes,
-                limitWalBytes, limitServerCpuS, note);
+                limitWalBytes, limitServerCpuS, compilerShare, limitCompilerShare, note);
     }
 
     Result withNote(String text) {
         return new Result(scenario, ratio, perS, limitPerS, unit, against, connections, operations, itemsPerOperation, p50Ms, p99Ms,
                 limitP50Ms, limitP99Ms, serverCpuS, databaseCpuS, clientCpuS, limitDatabaseCpuS, limitClientCpuS, walBytes,
-                limitWalBytes, limitServerCpuS, text);
+                limitWalBytes, limitServerCpuS, compilerShare, limitCompilerShare, text);
     }
 }

@@ -4,18 +4,16 @@ package dev.lockstep.bench;
 interface Scenario {
     /** What a scenario is measured on. */
     enum Needs {
-        /** The packaged server before its warm-up. Such scenarios come first. */
+        /** The packaged server, just started. Such scenarios come first. */
         UNUSED_SERVER,
-        /** The packaged server, warm or not. */
+        /** The server that all other scenarios share. It has the handlers of jobs. */
         SERVER,
-        /** The packaged server after its warm-up, with the queue that scenarios read and the schema of the limit. */
-        WARM_SERVER,
-        /** A server with the handlers of jobs. */
-        JOB_SERVER
+        /** That server with the queue that scenarios read, and the schema of the limit. */
+        FILLED_SERVER
     }
 
     default Needs needs() {
-        return Needs.WARM_SERVER;
+        return Needs.SERVER;
     }
 
     /** The name, as in {@code -Dbench.scenarios}. */
@@ -23,4 +21,9 @@ interface Scenario {
 
     /** Runs the measurement. */
     Result measure(Bench bench) throws Exception;
+
+    /** Runs it with another build as the other side, if the scenario can. */
+    default Result measureBeside(Bench own, Bench baseline) throws Exception {
+        return measure(own);
+    }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** All scenarios, in the order in which they run. */
+/** All scenarios, in the order in which they run. Each one finds much of its code compiled by those before it. */
 final class Scenarios {
     private static final int CONNECTIONS = 16;
 
@@ -17,19 +17,22 @@ final class Scenarios {
         List<Scenario> all = new ArrayList<>();
         all.add(new IdleScenario("idle"));
         all.add(new MessageBytesScenario("message-bytes"));
-        all.add(push(100));
-        all.add(fullStep());
-        all.add(new ClosedLoop("step-ack-push", CONNECTIONS, new StepComparison("step-ack-push", false, 2)));
-        all.add(new WakeScenario());
-        all.add(new LatenessScenario("late-timers"));
-        all.addAll(JobScenario.all());
+        all.addAll(JobScenario.ofHandlers());
         all.addAll(PlainScenario.all());
+        // after the plain jobs, because a push in SQL makes the server poll more often
+        all.addAll(JobScenario.ofSpring());
         all.add(new BadDayScenario("storm"));
+        all.add(new ClosedLoop("step-ack-push", CONNECTIONS, new StepComparison("step-ack-push", false, 2)));
+        all.add(fullStep());
+        all.add(new WakeScenario());
         all.add(new SqlWakeScenario("sql-wake"));
         all.add(new CampaignScenario(true));
         all.add(new CampaignScenario(false));
+        all.add(new LatenessScenario("late-timers"));
         all.add(new CancelScenario("cancel-work", false));
         all.add(new CancelScenario("cancel-ordered", true));
+        // last, because its millions of rows keep the vacuum busy
+        all.add(push(100));
         return all;
     }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.bench;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
@@ -22,12 +23,14 @@ record SqlWakeScenario(String name) implements Scenario {
             Worker overHttp = () -> pusher.post("/api/v1/push", Bodies.push(name, "Default", UUID.randomUUID() + "-", 0, 1)).status();
             Totals products = Totals.none();
             Totals others = Totals.none();
-            run(popper, inSql);
+            WarmUp.run(bench, name, length -> Load.closedLoop(List.of(() -> (int) run(popper, inSql).items()), length));
+            Usage before = bench.usage();
             for (int i = 0; i < ROUNDS; i++) {
                 products = products.plus(run(popper, inSql));
                 others = i % 4 > 0 ? others : others.plus(run(popper, overHttp));
             }
-            return Result.of(name, "messages", "push over HTTP", 1, products, others).withoutRatio();
+            return Result.of(name, "messages", "push over HTTP", 1, products.using(bench.usage().minus(before)), others)
+                .withoutRatio();
         }
     }
 

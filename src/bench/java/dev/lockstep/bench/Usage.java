@@ -12,9 +12,11 @@ import java.nio.file.Path;
  * @param databaseCpu CPU seconds of all of PostgreSQL's processes
  * @param clientCpu CPU seconds of this process, which is the load generator and also runs the limit's driver
  * @param walBytes bytes of write-ahead log
+ * @param compiling seconds for which the JIT compilers of the server and of this process were busy
+ * @param seconds the time that has passed
  */
-record Usage(double serverCpu, double databaseCpu, double clientCpu, long walBytes) {
-    static final Usage NONE = new Usage(0, 0, 0, 0);
+record Usage(double serverCpu, double databaseCpu, double clientCpu, long walBytes, double compiling, double seconds) {
+    static final Usage NONE = new Usage(0, 0, 0, 0, 0, 0);
     /** Linux reports CPU time in hundredths of a second, whatever tick the kernel uses. */
     private static final double TICKS_PER_SECOND = 100;
     // indexes of fields in /proc/<pid>/stat, counted from the state, which follows the name
@@ -25,17 +27,23 @@ record Usage(double serverCpu, double databaseCpu, double clientCpu, long walByt
 
     /** Reads the processes' CPU times. */
     static Usage now(long serverPid, long postmasterPid, long walBytes) {
-        return new Usage(cpu(stat(serverPid), false), family(postmasterPid), cpu(stat(ProcessHandle.current().pid()), false), walBytes);
+        return new Usage(cpu(stat(serverPid), false), family(postmasterPid), cpu(stat(ProcessHandle.current().pid()), false), walBytes,
+                Compilers.busySeconds(serverPid), System.nanoTime() / 1e9);
     }
 
     Usage minus(Usage before) {
         return new Usage(serverCpu - before.serverCpu, databaseCpu - before.databaseCpu, clientCpu - before.clientCpu,
-                walBytes - before.walBytes);
+                walBytes - before.walBytes, compiling - before.compiling, seconds - before.seconds);
     }
 
     Usage plus(Usage other) {
         return new Usage(serverCpu + other.serverCpu, databaseCpu + other.databaseCpu, clientCpu + other.clientCpu,
-                walBytes + other.walBytes);
+                walBytes + other.walBytes, compiling + other.compiling, seconds + other.seconds);
+    }
+
+    /** The compilers' share of the CPU time of all processes, or of one core if they used less. */
+    double compilerShare() {
+        return seconds == 0 ? 0 : compiling / Math.max(seconds, serverCpu + databaseCpu + clientCpu);
     }
 
     /** The first process of PostgreSQL, its running children, and the ended children, which it has counted itself. */

@@ -16,6 +16,7 @@ import org.postgresql.PGConnection;
 final class WakeScenario implements Scenario {
     /** After this time, a pop that found nothing is waiting. */
     private static final long WAITING_NANOS = 15_000_000;
+    private static final int ROUNDS = 150;
     private static final int LIMIT_GROUP = 30;
     private static final int LIMIT_PARTITION = -1;
     private static final int NOTICE_MILLIS = 30_000;
@@ -27,13 +28,17 @@ final class WakeScenario implements Scenario {
     }
 
     @Override
+    public Needs needs() {
+        return Needs.FILLED_SERVER;
+    }
+
+    @Override
     public Result measure(Bench bench) throws Exception {
-        int rounds = 150;
         try (Product product = new Product(bench); Limit limit = new Limit(bench)) {
-            run(bench, product, rounds / 5);
-            run(bench, limit, rounds / 5);
-            Totals products = run(bench, product, rounds);
-            Totals limits = run(bench, limit, rounds);
+            WarmUp.run(bench, name(), length -> run(bench, product));
+            WarmUp.run(bench, "the reference", length -> run(bench, limit));
+            Totals products = run(bench, product);
+            Totals limits = run(bench, limit);
             return Result.of(name(), "messages", "limit", 1, products, limits).withoutRatio();
         }
     }
@@ -52,11 +57,11 @@ final class WakeScenario implements Scenario {
         void close() throws IOException, SQLException;
     }
 
-    private static Totals run(Bench bench, WaitingSide side, int rounds) throws Exception {
+    private static Totals run(Bench bench, WaitingSide side) throws Exception {
         Latencies latencies = new Latencies();
         Usage before = bench.usage();
         long start = System.nanoTime();
-        for (int i = 0; i < rounds; i++) {
+        for (int i = 0; i < ROUNDS; i++) {
             side.startWaiting();
             LockSupport.parkNanos(WAITING_NANOS);
             long begin = System.nanoTime();
@@ -64,7 +69,7 @@ final class WakeScenario implements Scenario {
             latencies.add(System.nanoTime() - begin);
             side.rest();
         }
-        return new Totals(rounds, rounds, (System.nanoTime() - start) / 1e9, latencies, bench.usage().minus(before));
+        return new Totals(ROUNDS, ROUNDS, (System.nanoTime() - start) / 1e9, latencies, bench.usage().minus(before));
     }
 
     private static final class Product implements WaitingSide {

@@ -1,23 +1,23 @@
 package dev.lockstep.bench;
 
-import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
-/** Repeats some work until the JIT compilers of the server and of the benchmark's own JVM have little left to do. */
+/** Repeats some work until the JIT compilers of the server and of this JVM have little left to do. They never stop altogether. */
 @NullMarked
 final class WarmUp {
-    private static final Duration TURN = Duration.ofSeconds(3);
-    /** The share of a turn for which the compilers may still be busy. They never stop altogether. */
-    private static final double QUIET = 0.05;
+    /** The highest {@link Usage#compilerShare} at which a measurement counts as quiet. */
+    static final double QUIET = 0.05;
+    /** A warm-up aims lower, and for several turns in a row, because compilers work in bursts. */
+    private static final double AIM = 0.03;
+    private static final int QUIET_TURNS = 2;
+    /** What is left of the reserve, by server. */
+    private static final Map<Long, Duration> RESERVES = new HashMap<>();
 
     interface Work {
         void runFor(Duration length) throws Exception;
@@ -26,63 +26,26 @@ final class WarmUp {
     private WarmUp() {
     }
 
-    /** Gives up after {@code longest}. The line that it prints shows whether that was enough. */
-    static void run(Bench bench, Duration longest, Work work) throws Exception {
+    /** Gives up after its own time and half of the remaining reserve, so that later warm-ups get some too. */
+    static void run(Bench bench, String side, Work work) throws Exception {
+        BenchOptions options = bench.options();
+        Duration reserve = RESERVES.getOrDefault(bench.serverPid(), options.warmUpReserve());
+        Duration longest = options.warmUp().plus(reserve.dividedBy(2));
         long start = System.nanoTime();
-        double busy;
+        int quietTurns = 0;
+        double share;
+        Duration taken;
         do {
-            List<Path> compilers = compilerThreads(bench.serverPid(), ProcessHandle.current().pid());
-            raisePriority(compilers);
-            List<Long> before = compilers.stream().map(WarmUp::busyNanos).toList();
-            long turnStart = System.nanoTime();
-            work.runFor(Collections.min(List.of(TURN, longest)));
-            long nanos = 0;
-            for (int i = 0; i < compilers.size(); i++) {
-                nanos += Math.max(0, busyNanos(compilers.get(i)) - before.get(i));
-            }
-            busy = (double) nanos / (System.nanoTime() - turnStart);
-        } while (busy > QUIET && System.nanoTime() - start < longest.toNanos());
-        System.out.printf(Locale.ROOT, "Warmed up for %.0f s. The compilers were busy for %.0f %% of the last turn%n",
-            (System.nanoTime() - start) / 1e9, 100 * busy);
-    }
-
-    static List<Path> compilerThreads(long... pids) throws IOException {
-        List<Path> compilers = new ArrayList<>();
-        for (long pid : pids) {
-            try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
-                threads.filter(thread -> read(thread.resolve("comm")).contains("CompilerThre")).forEach(compilers::add);
-            }
-        }
-        return compilers;
-    }
-
-    /** Among dozens of busy threads, a compiler gets little CPU. Only root may change that; for others the warm-up takes longer. */
-    static void raisePriority(List<Path> threads) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of("renice", "-n", "-20", "-p"));
-        threads.forEach(thread -> command.add(String.valueOf(thread.getFileName())));
-        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(Redirect.DISCARD).start().waitFor();
-    }
-
-    /** Includes the time spent waiting for a CPU, so that a starved compiler does not look idle. */
-    private static long busyNanos(Path thread) {
-        return scheduledNanos(thread, 2);
-    }
-
-    static long cpuNanos(Path thread) {
-        return scheduledNanos(thread, 1);
-    }
-
-    private static long scheduledNanos(Path thread, int fields) {
-        return Stream.of(read(thread.resolve("schedstat")).split(" ", -1)).limit(fields).filter(field -> !field.isEmpty())
-            .mapToLong(Long::parseLong).sum();
-    }
-
-    /** Empty if the thread has ended. */
-    private static String read(Path fileOfThread) {
-        try {
-            return Files.readString(fileOfThread);
-        } catch (IOException ended) {
-            return "";
-        }
+            Compilers.raisePriority(bench.serverPid());
+            Usage before = bench.usage();
+            work.runFor(options.slice());
+            share = bench.usage().minus(before).compilerShare();
+            quietTurns = share <= AIM ? quietTurns + 1 : 0;
+            taken = Duration.ofNanos(System.nanoTime() - start);
+        } while (quietTurns < QUIET_TURNS && taken.compareTo(longest) < 0);
+        Duration left = Collections.max(List.of(Duration.ZERO, reserve.plus(options.warmUp()).minus(taken)));
+        RESERVES.put(bench.serverPid(), left);
+        System.out.printf(Locale.ROOT, "Warmed up %s for %d s. The compilers had %.0f %% of the last turn. The reserve is %d s%n",
+            side, taken.toSeconds(), 100 * share, left.toSeconds());
     }
 }

@@ -12,7 +12,6 @@ import jakarta.jms.Session;
 import jakarta.jms.TextMessage;
 import jakarta.jms.XASession;
 import jakarta.transaction.TransactionManager;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
 import java.util.ArrayList;
@@ -21,11 +20,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import javax.sql.XAConnection;
-import org.apache.activemq.artemis.api.core.QueueConfiguration;
-import org.apache.activemq.artemis.api.core.RoutingType;
-import org.apache.activemq.artemis.core.config.Configuration;
-import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
-import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.postgresql.xa.PGXADataSource;
 
@@ -36,8 +30,8 @@ import org.postgresql.xa.PGXADataSource;
 final class ArtemisJobs implements Jobs {
     private static final int BUFFER_NANOS = 200_000;
 
-    private final EmbeddedActiveMQ broker = new EmbeddedActiveMQ();
-    private final ActiveMQConnectionFactory factory = new ActiveMQConnectionFactory("vm://0?consumerWindowSize=16384");
+    private final ArtemisBroker broker;
+    private final ActiveMQConnectionFactory factory = new ActiveMQConnectionFactory(ArtemisBroker.URL + "?consumerWindowSize=16384");
     private final List<XAConnection> databases = new ArrayList<>();
     private final ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
     private final List<Future<?>> consumers = new ArrayList<>();
@@ -46,13 +40,8 @@ final class ArtemisJobs implements Jobs {
 
     ArtemisJobs(Bench bench) throws Exception {
         bench.execute("drop table if exists " + table());
-        Path folder = Files.createTempDirectory(Path.of(System.getProperty("test.build.directory")), "artemis");
-        Configuration configuration = new ConfigurationImpl().setSecurityEnabled(false).addAcceptorConfiguration("vm", "vm://0")
-            .setJournalBufferTimeout_NIO(BUFFER_NANOS).setJournalBufferTimeout_AIO(BUFFER_NANOS).setJournalMinFiles(10).setMaxDiskUsage(-1);
-        configuration.setBrokerInstance(folder.toFile());
-        List.of("jobs", "next").forEach(name ->
-            configuration.addQueueConfiguration(QueueConfiguration.of(name).setRoutingType(RoutingType.ANYCAST)));
-        broker.setConfiguration(configuration).start();
+        Path folder = ArtemisBroker.newFolder();
+        broker = new ArtemisBroker(folder, BUFFER_NANOS, "jobs", "next");
         logTransactionsIn(folder.resolve("transactions").toString());
         PGXADataSource source = new PGXADataSource();
         source.setUrl(bench.postgres().dataSource().getUrl());
@@ -132,7 +121,7 @@ final class ArtemisJobs implements Jobs {
 
     @Override
     public long followUps() {
-        return broker.getActiveMQServer().locateQueue("next").getMessageCount();
+        return broker.messagesIn("next");
     }
 
     @Override

@@ -50,6 +50,11 @@ final class SchedulerPlainJobs implements PlainJobs {
     }
 
     @Override
+    public boolean isOrdered() {
+        return false;
+    }
+
+    @Override
     public long left() {
         return bench.postgres().number("select count(*) from plain_tasks");
     }

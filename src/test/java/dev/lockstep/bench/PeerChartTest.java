@@ -22,7 +22,7 @@ class PeerChartTest {
     private Path folder;
 
     private static Result result(String scenario, String against, long rate, long peerRate) {
-        Usage usage = new Usage(0, 0, 0, 0);
+        Usage usage = new Usage(0, 0, 0, 0, 0, 0);
         return Result.of(scenario, "jobs", against, 16, new Totals(rate, rate, 1, new Latencies(), usage),
             new Totals(peerRate, peerRate, 1, new Latencies(), usage));
     }
@@ -36,10 +36,10 @@ class PeerChartTest {
     @Test
     void groupsTheRatiosByPeerOnOneScale() throws Exception {
         Report.write(folder, "", List.of(result("jobs-1", SCHEDULER, 1000, 2000), result("jobs-ordered", ARTEMIS, 800, 800),
-            result("jobs-unlabelled", SCHEDULER, 3000, 1500)));
+            result("plain-partition", PlainScenario.ARTEMIS, 3000, 1500)));
 
         assertEquals(List.of("Compared with Artemis with XA", "Handler, 100 ordered partitions", "Compared with db-scheduler",
-            "Handler, work queue", "jobs-unlabelled"), select("//*[@text-anchor='start']"));
+            "Handler, work queue", "Compared with Artemis, one consumer", "Plain, one partition"), select("//*[@text-anchor='start']"));
         assertEquals(List.of("140", "70", "280"), select("//*[@class='bar']/@width"));
         assertEquals(List.of("420", "420", "420"), select("//@x1"));
         assertEquals(List.of("Handler, work queue", "0.50", "1,000", "2,000"), select("//*[@width='70']/../*[text()]"));
@@ -56,7 +56,7 @@ class PeerChartTest {
     @Test
     void aRunWithoutPeersRemovesTheChartOfAnEarlierRun() throws Exception {
         Report.write(folder, "", List.of(result("jobs-1", SCHEDULER, 1, 1)));
-        Report.write(folder, "", List.of(result("jobs-1", "baseline", 1, 1), result("mdb", ARTEMIS, 1, 1),
+        Report.write(folder, "", List.of(result("jobs-1", "baseline", 1, 1), result("storm", SCHEDULER, 1, 1),
             result("jobs-16", SCHEDULER, 1, 0)));
 
         assertFalse(Files.exists(folder.resolve("peers.svg")));

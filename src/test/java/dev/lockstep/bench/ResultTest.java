@@ -21,7 +21,8 @@ class ResultTest {
 
     private static Result result() {
         return Result.of("push-10x16", "messages", "limit", 16,
-                totals(200, 2000, 4, 6, new Usage(0.5, 0.25, 0.125, 40_000)), totals(500, 5000, 5, 2, new Usage(0, 0.5, 0.25, 50_000)));
+                totals(200, 2000, 4, 6, new Usage(0.5, 0.25, 0.125, 40_000, 0, 0)),
+                totals(500, 5000, 5, 2, new Usage(0, 0.5, 0.25, 50_000, 0, 0)));
     }
 
     @Test
@@ -35,7 +36,7 @@ class ResultTest {
                 "items_per_operation", "p50_ms", "p99_ms", "limit_p50_ms", "limit_p99_ms", "server_cpu_s_per_1000",
                 "database_cpu_s_per_1000", "client_cpu_s_per_1000", "limit_database_cpu_s_per_1000",
                 "limit_client_cpu_s_per_1000", "wal_bytes", "limit_wal_bytes",
-                "limit_server_cpu_s_per_1000"), names);
+                "limit_server_cpu_s_per_1000", "compiler_share", "limit_compiler_share"), names);
         assertEquals("push-10x16", one.get("scenario").textValue());
         assertEquals(500, one.get("per_s").doubleValue());
         assertEquals(1000, one.get("limit_per_s").doubleValue());
@@ -75,17 +76,31 @@ class ResultTest {
 
     @Test
     void addsUpSlices() {
-        Totals all = Totals.none().plus(totals(2, 20, 1, 5, new Usage(1, 2, 3, 4))).plus(totals(1, 10, 0.5, 9, new Usage(1, 1, 1, 1)));
+        Totals all = Totals.none().plus(totals(2, 20, 1, 5, new Usage(1, 2, 3, 4, 5, 6)))
+                .plus(totals(1, 10, 0.5, 9, new Usage(1, 1, 1, 1, 1, 1)));
         assertEquals(3, all.operations());
         assertEquals(20.0, all.perSecond());
         assertEquals(9.0, all.latencies().percentileMillis(1));
-        assertEquals(new Usage(2, 3, 4, 5), all.usage());
+        assertEquals(new Usage(2, 3, 4, 5, 6, 7), all.usage());
     }
 
     @Test
     void writesAllLinesOfTheTableWithTheSameNumberOfCells() {
-        List<Long> cells = Report.table(List.of(result(), result().withoutRatio())).lines().map(line -> line.chars().filter(c -> c == '|').count())
+        List<Long> cells = Report.table(List.of(result(), result().withoutRatio())).lines()
+                .map(line -> line.chars().filter(c -> c == '|').count())
                 .distinct().toList();
         assertEquals(1, cells.size(), cells.toString());
+    }
+
+    @Test
+    void marksARowIfTheCompilersWereBusyOnEitherSide() {
+        assertTrue(lineWithCompilers(0.5, 0.2).matches("\\| x \\|.*\\| 5.0 \\| 2.0 \\|  \\|"), lineWithCompilers(0.5, 0.2));
+        assertTrue(lineWithCompilers(0.6, 0).startsWith("| x (not quiet) |"));
+        assertTrue(lineWithCompilers(0, 0.6).startsWith("| x (not quiet) |"));
+    }
+
+    private static String lineWithCompilers(double seconds, double limitsSeconds) {
+        return Report.line(Result.of("x", "jobs", "limit", 1, totals(1, 1, 5, 1, new Usage(5, 3, 2, 0, seconds, 5)),
+                totals(1, 1, 5, 1, new Usage(5, 3, 2, 0, limitsSeconds, 5))));
     }
 }

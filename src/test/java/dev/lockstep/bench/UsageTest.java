@@ -16,4 +16,10 @@ class UsageTest {
     void countsEndedChildrenOnlyForTheirParent() {
         assertEquals(20.0, Usage.cpu(STAT, true));
     }
+
+    @Test
+    void relatesTheCompilersToAllCpuInUseOrToOneCore() {
+        assertEquals(0.1, new Usage(10, 6, 4, 0, 2, 10).compilerShare());
+        assertEquals(0.2, new Usage(3, 1, 1, 0, 2, 10).compilerShare());
+    }
 }
