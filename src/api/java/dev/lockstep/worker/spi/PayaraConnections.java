@@ -2,7 +2,6 @@ package dev.lockstep.worker.spi;
 
 import dev.lockstep.internal.OpenConnectionRepository;
 import jakarta.transaction.Status;
-import java.sql.Connection;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,7 +25,7 @@ final class PayaraConnections extends AbstractList<Object> {
     private final @Nullable Object component;
     private final List<Object> open = new ArrayList<>();
     /** The application's handles of the JDBC connections without XA. */
-    private final Map<Object, PooledHandle> handles = new HashMap<>();
+    private final Map<Object, PayaraHandleRepository> handles = new HashMap<>();
 
     PayaraConnections(PayaraApi api, @Nullable Object component) {
         this.api = api;
@@ -46,8 +45,9 @@ final class PayaraConnections extends AbstractList<Object> {
     @Override
     public void add(int index, Object connection) {
         open.add(index, connection);
-        if (PayaraApi.call(api.ofApplication, connection) instanceof Connection handle && !api.supportsXa(connection)) {
-            handles.put(connection, new PooledHandle(Objects.requireNonNull(PayaraApi.call(api.lock, connection)), handle));
+        Object handle = PayaraApi.call(api.ofApplication, connection);
+        if (handle != null && OpenConnectionRepository.isJdbc(handle) && !api.supportsXa(connection)) {
+            handles.put(connection, PayaraHandleRepository.of(Objects.requireNonNull(PayaraApi.call(api.lock, connection)), handle));
         }
     }
 
@@ -96,13 +96,13 @@ final class PayaraConnections extends AbstractList<Object> {
     }
 
     private boolean isOwn(Object connection) {
-        PooledHandle handle = handles.get(connection);
+        PayaraHandleRepository handle = handles.get(connection);
         return PayaraApi.call(api.holder, connection) == component && (handle == null || handle.isOpen());
     }
 
     /** Payara enlists without a lock, so the connection could be back in the pool by then. */
     private boolean enlistIfOwn(Object connection) {
-        PooledHandle handle = handles.get(connection);
+        PayaraHandleRepository handle = handles.get(connection);
         if (handle == null || api.isEnlisted(connection)) {
             return isOwn(connection);
         }
@@ -124,7 +124,7 @@ final class PayaraConnections extends AbstractList<Object> {
         List<Object> own = open.stream().filter(this::isOwn).toList();
         Map<Object, Object> outside = new LinkedHashMap<>();
         for (Object one : own) {
-            PooledHandle handle = handles.get(one);
+            PayaraHandleRepository handle = handles.get(one);
             Object connection = handle == null ? PayaraApi.call(api.ofApplication, one) : handle.whileOpen();
             if (!api.isEnlisted(one) && connection != null && OpenConnectionRepository.isJdbc(connection)) {
                 outside.put(one, connection);

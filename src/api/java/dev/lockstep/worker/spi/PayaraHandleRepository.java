@@ -11,7 +11,11 @@ import org.jspecify.annotations.NullMarked;
  * back to the pool.
  */
 @NullMarked
-record PooledHandle(Object lock, Connection handle) {
+record PayaraHandleRepository(Object lock, Connection handle) {
+    static PayaraHandleRepository of(Object lock, Object handle) {
+        return new PayaraHandleRepository(lock, (Connection) handle);
+    }
+
     boolean isOpen() {
         try {
             return !handle.isClosed();
