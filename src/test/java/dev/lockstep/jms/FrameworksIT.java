@@ -2,7 +2,6 @@ package dev.lockstep.jms;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -37,7 +36,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.messaginghub.pooled.jms.JmsPoolConnectionFactory;
-import org.messaginghub.pooled.jms.JmsPoolSession;
 import org.springframework.jms.connection.CachingConnectionFactory;
 import org.springframework.jms.core.JmsTemplate;
 import org.springframework.jms.listener.DefaultMessageListenerContainer;
@@ -238,14 +236,15 @@ class FrameworksIT extends MessagingCase {
         assertEquals(List.of("b", "c"), List.of(template.receiveAndConvert(name), template.receiveAndConvert(name)));
     }
 
+    /** If the pool kept the session, its next user would acknowledge the message. */
     @Test
-    void aPoolKeepsASessionThatComesBack() throws JMSException {
-        Connection connection = started(pool(factory));
-        JmsPoolSession first = (JmsPoolSession) connection.createSession();
-        Session kept = first.getInternalSession();
-        first.close();
+    void aPooledSessionGivesBackWhatItHasNotAcknowledged() throws JMSException {
+        send(queue, "a");
+        try (Session failing = started(pool(factory)).createSession(Session.CLIENT_ACKNOWLEDGE)) {
+            assertEquals("a", text(failing.createConsumer(queue).receive(PATIENCE)));
+        }
 
-        assertSame(kept, ((JmsPoolSession) connection.createSession()).getInternalSession());
+        assertEquals("a", text(started(factory).createSession().createConsumer(queue).receive(PATIENCE)));
     }
 
     @Test

@@ -137,12 +137,8 @@ public final class JmsSession extends SessionMessages implements QueueSession, T
     }
 
     @Override
-    public void setMessageListener(@Nullable MessageListener listener) throws JMSException {
-        work.requireOpen();
-        // a pool clears the listener of each session that comes back
-        if (listener != null) {
-            throw noPools();
-        }
+    public void setMessageListener(MessageListener listener) throws JMSException {
+        throw noPools();
     }
 
     @Override
