@@ -237,9 +237,19 @@ class SpringJmsSessionsIT extends OnSharedServer {
                     jms.convertAndSend(queue, name);
                 });
             }
-            assertSays("could not create the queue", assertThrows(IllegalStateException.class, () -> commit(status -> {
+            Runnable swallowed = () -> assertThrows(JmsException.class, () -> jms.convertAndSend(queue + "-missing", "swallowed"));
+            assertSays("nothing was committed", assertThrows(UnexpectedRollbackException.class, () -> commit(status -> {
                 insert("without its message");
-                assertThrows(JmsException.class, () -> jms.convertAndSend(queue + "-missing", "swallowed"));
+                swallowed.run();
+            })));
+            assertSays("nothing was committed", assertThrows(UnexpectedRollbackException.class, () -> commit(status -> {
+                insert("without the message of its last callback");
+                TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                    @Override
+                    public void beforeCompletion() {
+                        swallowed.run();
+                    }
+                });
             })));
         });
         assertEquals(List.of("first", "second"), Row.names());
