@@ -28,6 +28,8 @@
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-launcher</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-bom</artifactId><version>${revision}</version><type>pom</type><scope>provided</scope></dependency>
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-jms</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.apache.artemis</groupId><artifactId>artemis-selector</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.apache.artemis</groupId><artifactId>artemis-commons</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-wildfly</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-testkit</artifactId><scope>provided</scope></dependency>
     <dependency>

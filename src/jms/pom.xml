@@ -10,20 +10,51 @@
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-client</artifactId></dependency>
     <dependency><groupId>jakarta.jms</groupId><artifactId>jakarta.jms-api</artifactId></dependency>
     <dependency><groupId>jakarta.platform</groupId><artifactId>jakarta.jakartaee-api</artifactId><scope>provided</scope></dependency>
-    <!-- Maven relocates this to the last dependency. But under Spring Boot 3.5 and 4.0 it is the older jar that an application's own
-         Artemis needs, and it must come first on the class path. The parser then finds the one class that it lacks in the newer jar. -->
-    <dependency>
-      <groupId>org.apache.activemq</groupId><artifactId>artemis-commons</artifactId><version>${version.selector}</version>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <!-- the parser of selectors, and its utilities -->
-    <dependency>
-      <groupId>org.apache.artemis</groupId><artifactId>artemis-selector</artifactId><version>${version.selector}</version>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.artemis</groupId><artifactId>artemis-commons</artifactId><version>${version.selector}</version>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
+    <!-- The parser of selectors, and its utilities. They are optional because the jar has a copy. -->
+    <dependency><groupId>org.apache.artemis</groupId><artifactId>artemis-selector</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>org.apache.artemis</groupId><artifactId>artemis-commons</artifactId><optional>true</optional></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <!-- or a second build would add the parser to a jar that has it already -->
+        <artifactId>maven-jar-plugin</artifactId><configuration><forceCreation>true</forceCreation></configuration>
+      </plugin>
+      <plugin>
+        <!-- In a package of its own, the parser cannot clash with the version of an application's Artemis, or of Spring Boot's BOM. -->
+        <artifactId>maven-shade-plugin</artifactId><version>3.6.0</version>
+        <executions>
+          <execution>
+            <goals><goal>shade</goal></goals>
+            <configuration>
+              <artifactSet><includes><include>org.apache.artemis:*</include></includes></artifactSet>
+              <relocations>
+                <relocation>
+                  <pattern>org.apache.activemq</pattern><shadedPattern>shaded.lockstep.activemq</shadedPattern>
+                  <!-- a system property -->
+                  <excludes><exclude>org.apache.activemq.artemis.selector.maxWildcards</exclude></excludes>
+                </relocation>
+              </relocations>
+              <filters>
+                <filter>
+                  <artifact>org.apache.artemis:*</artifact>
+                  <excludes>
+                    <exclude>META-INF/MANIFEST.MF</exclude><exclude>META-INF/LICENSE*</exclude><exclude>META-INF/DEPENDENCIES</exclude>
+                    <exclude>META-INF/services/**</exclude><exclude>META-INF/versions/**</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/NOTICE</resource>
+                </transformer>
+              </transformers>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

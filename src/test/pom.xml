@@ -50,6 +50,9 @@
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-application</artifactId><classifier>classes</classifier><scope>test</scope></dependency>
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-launcher</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-jms</artifactId><scope>test</scope></dependency>
+    <!-- for `mvn test`, which runs the classes of lockstep-jms instead of its jar -->
+    <dependency><groupId>org.apache.artemis</groupId><artifactId>artemis-selector</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.artemis</groupId><artifactId>artemis-commons</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-wildfly</artifactId><scope>test</scope></dependency>
     <dependency>
       <groupId>org.eclipse.microprofile.jwt</groupId><artifactId>microprofile-jwt-auth-api</artifactId><version>2.1</version><scope>test</scope>

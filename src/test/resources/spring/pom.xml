@@ -32,18 +32,6 @@
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-testing</artifactId></dependency>
     <dependency><groupId>org.springframework</groupId><artifactId>spring-jms</artifactId></dependency>
     <dependency><groupId>jakarta.jms</groupId><artifactId>jakarta.jms-api</artifactId></dependency>
-    <dependency>
-      <groupId>org.apache.activemq</groupId><artifactId>artemis-commons</artifactId>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.artemis</groupId><artifactId>artemis-selector</artifactId><version>${version.selector}</version>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.artemis</groupId><artifactId>artemis-commons</artifactId><version>${version.selector}</version>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId></dependency>
     <dependency><groupId>org.eclipse</groupId><artifactId>yasson</artifactId></dependency>
   </dependencies>
@@ -51,7 +39,7 @@
   <profiles>
     <profile>
       <id>THREE</id>
-      <properties><version.spring-boot>3.5.16</version.spring-boot><version.selector>2.57.0</version.selector></properties>
+      <properties><version.spring-boot>3.5.16</version.spring-boot></properties>
       <dependencies>
         <dependency><groupId>org.springframework.retry</groupId><artifactId>spring-retry</artifactId></dependency>
         <dependency><groupId>org.liquibase</groupId><artifactId>liquibase-core</artifactId></dependency>
@@ -59,7 +47,7 @@
     </profile>
     <profile>
       <id>FOUR</id>
-      <properties><version.spring-boot>4.2.0</version.spring-boot><version.selector>2.57.0</version.selector></properties>
+      <properties><version.spring-boot>4.2.0</version.spring-boot></properties>
       <dependencies>
         <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-flyway</artifactId></dependency>
         <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-jms</artifactId></dependency>

@@ -56,7 +56,7 @@ public record ArchiveMessaging(Http http, Management server) {
         Path built = Path.of(System.getProperty("test.war"));
         return ShrinkWrap.create(WebArchive.class, "own-client.war").addClass(OwnClient.class)
             .addAsWebInfResource(new StringAsset("<beans xmlns='http://www.springframework.org/schema/beans'/>"), "spring-jms.xml")
-            .addAsLibraries(WebApplications.ofServer("jakarta\\.jms-api|artemis-selector"))
+            .addAsLibraries(WebApplications.ofServer("jakarta\\.jms-api"))
             .addAsLibraries(Stream.of("api", "client", "jms").map(name -> built.resolveSibling("lockstep-" + name + ".jar").toFile())
                 .toArray(File[]::new));
     }
