@@ -43,6 +43,8 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -50,6 +52,18 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** What JMS sessions do inside and outside the application's transactions. */
 class SpringJmsSessionsIT extends OnSharedServer {
     record Parcel(int grams) implements Serializable {
+    }
+
+    static class Events {
+        @TransactionalEventListener
+        public void afterCommit(Runnable event) {
+            event.run();
+        }
+
+        @Transactional
+        public void join(Runnable method) {
+            method.run();
+        }
     }
 
     private interface Work {
@@ -65,9 +79,9 @@ class SpringJmsSessionsIT extends OnSharedServer {
     private JmsTemplate jms;
     private Connection connection;
 
-    private void run(Application application, Work test) throws Exception {
+    private void run(Application application, Work test, Class<?>... beans) throws Exception {
         Row.createTable();
-        try (ConfigurableApplicationContext started = application.start();
+        try (ConfigurableApplicationContext started = application.start(beans);
                 Connection opened = started.getBean(ConnectionFactory.class).createConnection()) {
             context = started;
             connection = opened;
@@ -254,6 +268,22 @@ class SpringJmsSessionsIT extends OnSharedServer {
         });
         assertEquals(List.of("first", "second"), Row.names());
         run(none -> assertEquals(List.of("first", "second"), drain()));
+    }
+
+    @SpringTest
+    void aSwallowedSendUndoesAMethodThatAnEventListenerCalls() throws Exception {
+        List<RuntimeException> refusals = new ArrayList<>();
+        Runnable method = () -> {
+            insert("without its message");
+            assertThrows(JmsException.class, () -> jms.convertAndSend(queue, "swallowed"));
+        };
+        Runnable listener = () -> refusals.add(assertThrows(RuntimeException.class, () -> context.getBean(Events.class).join(method)));
+
+        run(new Application().withJms().with("lockstep.url", Application.SERVER + "/nowhere"),
+            none -> commit(status -> context.publishEvent(listener)), Events.class);
+
+        assertEquals(List.of(), Row.names());
+        assertSays("a send has failed", refusals.get(0));
     }
 
     @SpringTest
