@@ -6,9 +6,11 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
@@ -24,16 +26,22 @@ final class PayaraApi {
     final TransactionManager transactions;
     final TransactionSynchronizationRegistry registry;
     final Class<?> connectionList;
+    final Method listedConnections;
     final Method current;
     final Method push;
     final Method pop;
     final Method copy;
     /** Returns the connection that the application holds. */
     final Method ofApplication;
-    /** Returns the component that holds a connection, or null once that is closed. */
-    final Method holder;
-    /** Returns the object that a thread locks to give a connection without XA back to the pool. */
-    final Method lock;
+    /** Returns the resource adapter's {@code ManagedConnection}. */
+    final Method managed;
+    final Method listen;
+    /** Returns the pool's listener for the events of a connection, or null with XA. */
+    final Method listenerOfPool;
+    /** The component that holds a connection. Null once a managed thread has closed that. */
+    final Property holder;
+    final Object ejbCalls;
+    final Object webCalls;
     final Property instance;
     final Property transaction;
     final Property connections;
@@ -44,15 +52,29 @@ final class PayaraApi {
     private final Method enlist;
     private final Method isEnlisted;
     private final Method supportsXa;
-    private final Object ejbCalls;
+    private final Method connectionsToAdd;
+    private final Method sharedHandles;
+    private final Method connectionOfTransaction;
+    private final Property ofThread;
+    private final Class<?>[] connectionListener;
     private final Class<?> listener;
     private final Class<?> registration;
     private final Method register;
 
-    /** A property of a {@code ComponentInvocation}. */
+    /** A property of an invocation, a connection or the transaction manager. */
     record Property(Method getter, Method setter) {
         static Property of(Class<?> owner, String name, Class<?> type) throws NoSuchMethodException {
             return new Property(owner.getMethod("get" + name), owner.getMethod("set" + name, type));
+        }
+
+        @Nullable Object whileNull(Object owner, Callable<@Nullable Object> code) throws Exception {
+            Object before = call(getter, owner);
+            call(setter, owner, (Object) null);
+            try {
+                return code.call();
+            } finally {
+                call(setter, owner, before);
+            }
         }
     }
 
@@ -63,6 +85,7 @@ final class PayaraApi {
 
         Class<?> invocation = Class.forName(INVOCATIONS + "ComponentInvocation");
         connectionList = Class.forName(INVOCATIONS + "ResourceHandler");
+        listedConnections = connectionList.getMethod("getResourceList");
         copy = invocation.getMethod("clone");
         instance = Property.of(invocation, "Instance", Object.class);
         transaction = Property.of(invocation, "Transaction", Object.class);
@@ -77,6 +100,7 @@ final class PayaraApi {
 
         Class<?> kinds = Class.forName(INVOCATIONS + "ComponentInvocation$ComponentInvocationType");
         ejbCalls = kinds.getField("EJB_INVOCATION").get(null);
+        webCalls = kinds.getField("SERVLET_INVOCATION").get(null);
         listener = Class.forName(INVOCATIONS + "ComponentInvocationHandler");
         registration = Class.forName(INVOCATIONS + "RegisteredComponentInvocationHandler");
         register = invocations.getMethod("registerComponentInvocationHandler", kinds, registration);
@@ -84,14 +108,23 @@ final class PayaraApi {
         Class<?> ofConnections = Class.forName("com.sun.enterprise.transaction.api.JavaEETransactionManager");
         connectionManager = service.invoke(null, ofConnections);
         openConnections = ofConnections.getMethod("getExistingResourceList", Object.class, invocation);
+        connectionsToAdd = ofConnections.getMethod("getResourceList", Object.class, invocation);
+        Class<?> serversTransaction = Class.forName("com.sun.enterprise.transaction.api.JavaEETransaction");
+        ofThread = Property.of(ofConnections, "CurrentTransaction", serversTransaction);
+        connectionOfTransaction = serversTransaction.getMethod("getNonXAResource");
         Class<?> connection = Class.forName("com.sun.enterprise.transaction.spi.TransactionalResource");
         enlist = ofConnections.getMethod("enlistResource", Transaction.class, connection);
         isEnlisted = connection.getMethod("isEnlisted");
         supportsXa = connection.getMethod("supportsXA");
-        holder = connection.getMethod("getComponentInstance");
+        holder = Property.of(connection, "ComponentInstance", Object.class);
         Class<?> pooled = Class.forName("com.sun.enterprise.resource.ResourceHandle");
         ofApplication = pooled.getMethod("getUserConnection");
-        lock = pooled.getMethod("getListener");
+        sharedHandles = pooled.getMethod("getShareCount");
+        managed = pooled.getMethod("getResource");
+        listenerOfPool = pooled.getMethod("getListener");
+        connectionListener = new Class<?>[] {listenerOfPool.getReturnType(),
+            Class.forName("com.sun.appserv.connectors.internal.spi.BadConnectionEventListener")};
+        listen = Class.forName("jakarta.resource.spi.ManagedConnection").getMethod("addConnectionEventListener", connectionListener[0]);
     }
 
     /** Empty on another server. */
@@ -110,9 +143,44 @@ final class PayaraApi {
         }
     }
 
-    List<?> openConnections(Object invocation) {
-        return call(openConnections, connectionManager, call(instance.getter(), invocation), invocation) instanceof List<?> open
-            ? open : List.of();
+    List<Object> openConnections(Object invocation) {
+        return asList(call(openConnections, connectionManager, call(instance.getter(), invocation), invocation));
+    }
+
+    /** The same, but Payara creates the list if it has none. */
+    List<Object> connectionsToAdd(Object invocation) {
+        return asList(call(connectionsToAdd, connectionManager, call(instance.getter(), invocation), invocation));
+    }
+
+    @SuppressWarnings("unchecked") // Payara's lists are raw
+    static List<Object> asList(@Nullable Object list) {
+        return list == null ? new ArrayList<>() : (List<Object>) list;
+    }
+
+    /** Counts the open handles of a connection with XA. */
+    int sharedHandles(Object connection) {
+        return (Integer) Objects.requireNonNull(call(sharedHandles, connection));
+    }
+
+    Object asConnectionListener(InvocationHandler events) {
+        return Proxy.newProxyInstance(PayaraApi.class.getClassLoader(), connectionListener, events);
+    }
+
+    /** Whether the thread has a transaction, and the connection is in a different one without XA. */
+    boolean isInAnotherTransaction(Object connection) {
+        return call(ofThread.getter(), connectionManager) != null && isInLocalTransaction(connection)
+            && !connectionOfThread().equals(Optional.of(connection));
+    }
+
+    /** The connection without XA on which the thread's transaction commits. */
+    Optional<Object> connectionOfThread() {
+        return Optional.ofNullable(call(ofThread.getter(), connectionManager)).map(own -> call(connectionOfTransaction, own));
+    }
+
+    /** Runs code while neither the thread nor its invocation has a transaction. Unlike a suspension, this delists no connection. */
+    @Nullable Object withoutTransaction(Callable<@Nullable Object> code) throws Exception {
+        Object invocation = call(current, manager);
+        return ofThread.whileNull(connectionManager, () -> invocation == null ? code.call() : transaction.whileNull(invocation, code));
     }
 
     boolean isEnlisted(Object connection) {
@@ -133,14 +201,14 @@ final class PayaraApi {
         call(enlist, connectionManager, call(transaction.getter(), Objects.requireNonNull(call(current, manager))), connection);
     }
 
-    void beforeEachEjbCall(Consumer<Object> action) {
+    void beforeEachCall(Object kind, Consumer<Object> action) {
         Object own = implement(listener, (proxy, method, arguments) -> {
             if (method.getName().equals("beforePreInvoke")) {
                 action.accept(arguments[2]);
             }
             return null;
         });
-        call(register, manager, ejbCalls, implement(registration, (proxy, method, arguments) -> own));
+        call(register, manager, kind, implement(registration, (proxy, method, arguments) -> own));
     }
 
     static Object implement(Class<?> type, InvocationHandler methods) {

@@ -5,31 +5,49 @@ import jakarta.transaction.Status;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The open connections of an invocation that Lockstep has entered. Payara goes through them to enlist them, so that leaves out those that
- * only read, or are in the middle of a transaction that the application commits itself. It also leaves out those that another thread or
- * invocation has closed. They stay in this list, although they may serve another request by now.
+ * The open connections of an invocation. Payara goes through them to enlist them, so that leaves out those that another thread or
+ * invocation has closed. Payara would keep them, although they may serve another request by now.
  */
 @NullMarked
 final class PayaraConnections extends AbstractList<Object> {
     private final PayaraApi api;
     private final @Nullable Object component;
-    private final List<Object> open = new ArrayList<>();
-    /** The application's handles of the JDBC connections without XA. */
-    private final Map<Object, PayaraHandleRepository> handles = new HashMap<>();
+    private final List<Object> open;
+    private final Supplier<List<Object>> forAdding;
+    private final boolean chooses;
 
-    PayaraConnections(PayaraApi api, @Nullable Object component) {
+    private PayaraConnections(PayaraApi api, @Nullable Object component, List<Object> open, Supplier<List<Object>> forAdding,
+            boolean chooses) {
         this.api = api;
         this.component = component;
+        this.open = open;
+        this.forAdding = forAdding;
+        this.chooses = chooses;
+    }
+
+    /** A new list. It also leaves out connections that only read, or are in a transaction that the application commits itself. */
+    static PayaraConnections choosing(PayaraApi api, @Nullable Object component) {
+        List<Object> open = new ArrayList<>();
+        return new PayaraConnections(api, component, open, () -> open, true);
+    }
+
+    /**
+     * A view of Payara's own list.
+     *
+     * @param forAdding returns the same list, and creates it if Payara has none yet
+     */
+    static PayaraConnections viewOf(PayaraApi api, @Nullable Object component, List<Object> open, Supplier<List<Object>> forAdding) {
+        return new PayaraConnections(api, component, open, forAdding, false);
     }
 
     @Override
@@ -44,11 +62,10 @@ final class PayaraConnections extends AbstractList<Object> {
 
     @Override
     public void add(int index, Object connection) {
-        open.add(index, connection);
-        Object handle = PayaraApi.call(api.ofApplication, connection);
-        if (handle != null && OpenConnectionRepository.isJdbc(handle) && !api.supportsXa(connection)) {
-            handles.put(connection, PayaraHandleRepository.of(Objects.requireNonNull(PayaraApi.call(api.lock, connection)), handle));
-        }
+        List<Object> list = forAdding.get();
+        list.remove(connection);
+        list.add(connection);
+        PayaraLoan.begin(api, connection, list);
     }
 
     @Override
@@ -96,39 +113,36 @@ final class PayaraConnections extends AbstractList<Object> {
     }
 
     private boolean isOwn(Object connection) {
-        PayaraHandleRepository handle = handles.get(connection);
-        return PayaraApi.call(api.holder, connection) == component && (handle == null || handle.isOpen());
+        return PayaraLoan.of(api, connection).map(loan -> loan.isOpenIn(open))
+            .orElseGet(() -> PayaraApi.call(api.holder.getter(), connection) == component);
     }
 
-    /** Payara enlists without a lock, so the connection could be back in the pool by then. */
+    /** Payara enlists without a lock, so the connection could be back in the pool by then. Returns whether to leave it to Payara. */
     private boolean enlistIfOwn(Object connection) {
-        PayaraHandleRepository handle = handles.get(connection);
-        if (handle == null || api.isEnlisted(connection)) {
-            return isOwn(connection);
-        }
-        synchronized (handle.lock()) {
-            if (!isOwn(connection)) {
-                return false;
-            }
-            try {
-                api.enlist(connection);
-                return false;
-            } catch (IllegalStateException refusal) {
-                // Payara meets the same refusal, and handles it
-                return true;
-            }
+        return PayaraLoan.of(api, connection).filter(loan -> !api.isEnlisted(connection))
+            .map(loan -> loan.withoutReturn(() -> isOwn(connection) && !enlist(connection))).orElseGet(() -> isOwn(connection));
+    }
+
+    private boolean enlist(Object connection) {
+        try {
+            api.enlist(connection);
+            return true;
+        } catch (IllegalStateException refusal) {
+            // Payara meets the same refusal, and handles it
+            return false;
         }
     }
 
     private List<Object> joining() {
-        List<Object> own = open.stream().filter(this::isOwn).toList();
+        open.removeIf(one -> !isOwn(one));
+        return chooses ? choose(List.copyOf(open)) : List.copyOf(open);
+    }
+
+    private List<Object> choose(List<Object> own) {
         Map<Object, Object> outside = new LinkedHashMap<>();
         for (Object one : own) {
-            PayaraHandleRepository handle = handles.get(one);
-            Object connection = handle == null ? PayaraApi.call(api.ofApplication, one) : handle.whileOpen();
-            if (!api.isEnlisted(one) && connection != null && OpenConnectionRepository.isJdbc(connection)) {
-                outside.put(one, connection);
-            }
+            PayaraLoan.of(api, one).filter(loan -> loan.isOpenIn(open) && !api.isEnlisted(one)).map(PayaraLoan::handle)
+                .filter(OpenConnectionRepository::isJdbc).ifPresent(handle -> outside.put(one, handle));
         }
         List<Object> free = OpenConnectionRepository.free(outside);
         if (api.registry.getTransactionStatus() == Status.STATUS_ACTIVE) {

@@ -11,12 +11,17 @@ import org.jspecify.annotations.NullMarked;
  * back to the pool.
  */
 @NullMarked
-record PayaraHandleRepository(Object lock, Connection handle) {
-    static PayaraHandleRepository of(Object lock, Object handle) {
-        return new PayaraHandleRepository(lock, (Connection) handle);
+record PayaraHandleRepository(PayaraCloseListener listener, Connection handle) {
+    static PayaraHandleRepository of(PayaraCloseListener listener, Object handle) {
+        return new PayaraHandleRepository(listener, (Connection) handle);
     }
 
+    /** Whether the application still has the connection, by this handle or by a later one. */
     boolean isOpen() {
+        return isHandleOpen() || listener.hasSharedHandle();
+    }
+
+    private boolean isHandleOpen() {
         try {
             return !handle.isClosed();
         } catch (SQLException isBroken) {
@@ -24,14 +29,14 @@ record PayaraHandleRepository(Object lock, Connection handle) {
         }
     }
 
-    /** Each call of the result, and of its statements, holds the lock, and fails once the handle is closed. */
-    Object whileOpen() {
-        return whileOpen(Connection.class, handle);
+    /** Each call of the result, and of its statements, holds the lock, and fails once the connection has gone back to the pool. */
+    Object whileOpen(Object latestHandle) {
+        return whileOpen(Connection.class, isHandleOpen() ? handle : latestHandle);
     }
 
     private Object whileOpen(Class<?> type, Object target) {
         return PayaraApi.implement(type, (proxy, method, arguments) -> {
-            synchronized (lock) {
+            synchronized (listener.lock()) {
                 if (!isOpen()) {
                     throw new SQLException("the connection has gone back to the pool");
                 }

@@ -9,6 +9,7 @@ import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +45,12 @@ final class PayaraInvocation {
 
     /** Passes the invocation of each EJB call in the server to a listener, while its caller's is still current. This cannot be undone. */
     static void beforeEachEjbCall(Consumer<PayaraInvocation> listener) {
-        API.ifPresent(api -> api.beforeEachEjbCall(call -> listener.accept(new PayaraInvocation(api, call))));
+        API.ifPresent(api -> api.beforeEachCall(api.ejbCalls, call -> listener.accept(new PayaraInvocation(api, call))));
+    }
+
+    /** The same for each call of a servlet, a filter or a web listener, and for their tasks in a managed executor. */
+    static void beforeEachWebCall(Consumer<PayaraInvocation> listener) {
+        API.ifPresent(api -> api.beforeEachCall(api.webCalls, call -> listener.accept(new PayaraInvocation(api, call))));
     }
 
     /** Runs code that may end the thread's transaction, in a new invocation of the current component. */
@@ -76,12 +83,39 @@ final class PayaraInvocation {
         copy.set(api.connections, copy.noConnections());
         copy.set(api.transaction, ofThread().orElse(null));
         keepConnectionsDuringCall();
+        PayaraCloseListener.installInTransaction(api);
         call(api.push, api.manager, copy.invocation);
         return () -> {
             copy.forgetEndedTransaction();
             forgetEndedTransaction();
             call(api.pop, api.manager, copy.invocation);
         };
+    }
+
+    /** Puts {@link PayaraConnections} in front of the list that an EJB has. A task that runs again already has them. */
+    void watchConnectionsOfEjb() {
+        Object own = get(api.connections);
+        Object component = get(api.instance);
+        if (own != null && !Proxy.isProxyClass(own.getClass())) {
+            set(api.connections, providing(() -> {
+                List<Object> open = PayaraApi.asList(call(api.listedConnections, own));
+                return PayaraConnections.viewOf(api, component, open, () -> open);
+            }));
+        }
+    }
+
+    /** The same for a web component. Payara keeps its list in a table, under a key that a copy of the invocation shares. */
+    void watchConnectionsOfWebComponent() {
+        Object component = get(api.instance);
+        if (component == null || component instanceof PayaraInvocation) {
+            // it has no connections, or comes from enterNew
+            return;
+        }
+        PayaraInvocation plain = new PayaraInvocation(api, Objects.requireNonNull(call(api.copy, invocation)));
+        plain.set(api.instance, component);
+        plain.set(api.connections, null);
+        set(api.connections, providing(() ->
+            PayaraConnections.viewOf(api, component, api.openConnections(plain.invocation), () -> api.connectionsToAdd(plain.invocation))));
     }
 
     /**
@@ -235,8 +269,15 @@ final class PayaraInvocation {
     private Object noConnections() {
         Object component = get(api.instance);
         Map<Thread, List<Object>> open = new ConcurrentHashMap<>();
-        return implement(api.connectionList,
-            (proxy, method, arguments) -> open.computeIfAbsent(Thread.currentThread(), thread -> new PayaraConnections(api, component)));
+        return providing(() -> open.computeIfAbsent(Thread.currentThread(), thread -> PayaraConnections.choosing(api, component)));
+    }
+
+    /** Payara asks for the list whenever a transaction comes into the invocation, or returns to it. */
+    private Object providing(Supplier<List<Object>> connections) {
+        return implement(api.connectionList, (proxy, method, arguments) -> {
+            PayaraCloseListener.installInTransaction(api);
+            return connections.get();
+        });
     }
 
     private @Nullable Object get(Property property) {

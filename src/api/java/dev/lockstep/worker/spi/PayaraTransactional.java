@@ -89,7 +89,7 @@ public class PayaraTransactional implements Extension {
 
     void applyIfUsed(@Observes AfterTypeDiscovery discovery) {
         if (usesMessaging) {
-            PayaraEjbs.include(loaders);
+            PayaraComponents.include(loaders);
         } else {
             INTERCEPTORS.forEach(discovery.getInterceptors()::remove);
         }

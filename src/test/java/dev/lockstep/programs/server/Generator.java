@@ -16,6 +16,8 @@ final class Generator {
     private static final int MAX_DEPTH = 4;
 
     private final SplittableRandom dice;
+    /** Decides which connections are closed in another transaction. */
+    private final SplittableRandom closings;
     private final boolean mayFail;
 
     /** What holds at a place in a program. */
@@ -36,6 +38,7 @@ final class Generator {
 
     private Generator(long seed) {
         dice = new SplittableRandom(seed);
+        closings = new SplittableRandom(~seed);
         mayFail = dice.nextInt(4) > 0;
     }
 
@@ -71,7 +74,11 @@ final class Generator {
 
     private Statement block(Set<Fact> facts, int depth) {
         Word word = any(blocks(facts));
-        return new Statement(word, body(inside(word, facts), depth + 1));
+        List<Statement> body = body(inside(word, facts), depth + 1);
+        if (word == Word.CONNECTION && closings.nextInt(4) == 0) {
+            body.add(new Statement(closings.nextBoolean() ? Word.EJB_REQUIRES_NEW : Word.REQUIRES_NEW, List.of(Statement.of(Word.CLOSE))));
+        }
+        return new Statement(word, body);
     }
 
     /** A word that is listed twice is twice as likely. */

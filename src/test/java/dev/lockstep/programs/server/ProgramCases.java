@@ -1,5 +1,6 @@
 package dev.lockstep.programs.server;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.lockstep.programs.server.app.Entry;
@@ -45,7 +46,7 @@ interface ProgramCases {
             .flatMap(text -> Stream.of(Program.of(Entry.SERVLET, text), Program.of(Entry.REGULAR_HANDLER, text))).toList());
     }
 
-    /** For a servlet on Payara, the server alone chooses the connections. */
+    /** For a servlet on Payara, each open connection joins. */
     private static Stream<Program> whereLockstepChooses(String text) {
         return (ProgramsArchive.ON_PAYARA ? Stream.of(Entry.REGULAR_HANDLER) : Stream.of(Entry.SERVLET, Entry.REGULAR_HANDLER))
             .map(entry -> Program.of(entry, text));
@@ -54,7 +55,7 @@ interface ProgramCases {
     @Test
     default void aConnectionThatHasOtherWorkStaysOutside() {
         application().assertObey(Stream.of("read_only_connection", "cursor", "own_transaction", "begin_in_sql", "advisory_lock", "snapshot",
-                "local_role", "closed_by_ejb")
+                "local_role")
             .flatMap(other -> Stream.of("", "throw").map((other + " { user_transaction { twins { jdbc apply } %s } }")::formatted))
             .flatMap(ProgramCases::whereLockstepChooses).toList());
     }
@@ -70,16 +71,39 @@ interface ProgramCases {
             });
     }
 
+    /** Returns the program for a servlet, a handler and an EJB, each of which may begin a transaction. */
+    static Stream<Program> inEachComponent(String text) {
+        return Stream.of(Program.of(Entry.SERVLET, text), Program.of(Entry.REGULAR_HANDLER, text),
+            Program.of(Entry.SERVLET, "ejb_bean_managed { " + text + " }"));
+    }
+
+    /** These programs take many connections, and expect to find a certain one among them. */
+    default void assertEachObeysAlone(Stream<Program> programs) {
+        assertAll(programs.map(program -> () -> application().assertObey(List.of(program))));
+    }
+
     @Test
-    default void aConnectionThatAPlainThreadHasTakenOverStaysOutside() {
-        application().assertObey(Stream.of("", "throw").map("after_hand_over { twins { jdbc apply } %s }"::formatted)
-            .flatMap(ProgramCases::whereLockstepChooses).toList());
+    default void aConnectionThatAnotherRequestHasTakenOverStaysOutside() {
+        assertEachObeysAlone(Stream.of("", "throw").flatMap(end -> Stream.of("after_hand_over { twins { jdbc apply } %s }".formatted(end),
+            "closed_by_ejb { user_transaction { twins { jdbc apply } %s } }".formatted(end))).flatMap(ProgramCases::inEachComponent));
+    }
+
+    @Test
+    default void aConnectionThatIsClosedInAnotherTransactionStaysInItsOwn() {
+        assertEachObeysAlone(Stream.of("ejb_requires_new { close }", "requires_new { twins { jdbc apply } close }",
+                "in_thread { ejb_requires_new { close twins { jdbc apply } rollback_only } }")
+            .map("twins { held apply_at_commit } %s others_roll_back twins { jdbc apply_at_commit }"::formatted)
+            .flatMap(body -> Stream.concat(inEachComponent("connection { user_transaction { " + body + " } }"),
+                Stream.of(Program.of(Entry.HANDLER, "connection { " + body + " }"),
+                    Program.of(Entry.MESSAGE_DRIVEN_BEAN, "connection { " + body + " }"),
+                    Program.of(Entry.SERVLET, "required { connection { " + body + " } }"),
+                    Program.of(Entry.SERVLET, "ejb_required { connection { " + body + " } }")))));
     }
 
     @Test
     default void theConnectionOfAManagedTaskStaysOutside() {
         application().assertObey(Stream.of("", "throw").map("beside_task { twins { jdbc apply } %s }"::formatted)
-            .flatMap(ProgramCases::whereLockstepChooses).toList());
+            .flatMap(ProgramCases::inEachComponent).toList());
     }
 
     @Test

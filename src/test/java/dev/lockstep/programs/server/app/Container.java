@@ -46,6 +46,11 @@ public class Container {
     }
 
     @SuppressWarnings("BanJNDI")
+    DataSource xaPool() throws NamingException {
+        return InitialContext.doLookup("jdbc/programs-xa");
+    }
+
+    @SuppressWarnings("BanJNDI")
     ConnectionFactory messaging() throws NamingException {
         return InitialContext.doLookup(System.getProperty("jboss.home.dir") == null ? "jms/lockstep" : "java:/jms/lockstep");
     }

@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import javax.sql.DataSource;
 
 /**
  * Runs one program, and keeps its {@link Books}. Only a {@link Planned} failure leaves a statement. Any other is noted, and the program
@@ -37,6 +38,7 @@ final class Interpreter {
     private final HandlerContext context;
     private final OpenConnections connections;
     private EntityManager lastProvider;
+    private DataSource pool;
 
     private interface Call {
         void around(Runnable body) throws Exception;
@@ -49,6 +51,7 @@ final class Interpreter {
         this.books = books;
         this.context = context;
         this.connections = new OpenConnections(container);
+        this.pool = container.database;
     }
 
     void run(List<Statement> program) {
@@ -95,7 +98,7 @@ final class Interpreter {
             case HIBERNATE_LISTENER -> container.hibernate.persist(Row.withListener(() -> runQuietly(body, current, null)));
             case ECLIPSELINK_LISTENER -> container.eclipseLink.persist(Row.withListener(() -> runQuietly(body, current, null)));
             case CONNECTION -> {
-                try (Connection connection = container.database.getConnection()) {
+                try (Connection connection = pool.getConnection()) {
                     run(body, current, connection);
                 }
             }
@@ -116,6 +119,14 @@ final class Interpreter {
             case AFTER_HAND_OVER -> call(word, body, books.begin(), held, code -> besideHandOver(HandOver::start, code));
             case DURING_HAND_OVER -> call(word, body, books.begin(), held, code -> besideHandOver(HandOver::startAtEnlistment, code));
             case BESIDE_TASK -> call(word, body, books.begin(), held, this::besideTask);
+            case IN_THREAD -> OpenConnections.inPlainThread(() -> runQuietly(body, books.none(), held));
+            case WITH_XA -> {
+                pool = container.xaPool();
+                run(body, current, held);
+            }
+            case CLOSE -> held.close();
+            case OTHERS_ROLL_BACK -> OpenConnections.inPlainThread(() -> connections.rollBack(12));
+            case RENEW_POOL -> connections.abort(24);
             case TRY -> runQuietly(body, current, held);
             case TWINS -> {
                 String id = books.write(current);
@@ -168,7 +179,7 @@ final class Interpreter {
     }
 
     private void besideHandOver(Consumer<HandOver> start, Runnable body) throws Exception {
-        HandOver other = new HandOver(container.database, taken -> writeAndRun(taken, List.of(), books.none(), null));
+        HandOver other = new HandOver(pool, taken -> writeAndRun(taken, List.of(), books.none(), null));
         start.accept(other);
         inUserTransaction(0, () -> {
             other.finish();
@@ -234,7 +245,7 @@ final class Interpreter {
         Push push = Push.to(Entry.OUTPUT, id).partition(entry + "-" + transaction.number);
         switch (word) {
             case JDBC -> {
-                try (Connection connection = container.database.getConnection()) {
+                try (Connection connection = pool.getConnection()) {
                     insert(connection, id);
                 }
             }

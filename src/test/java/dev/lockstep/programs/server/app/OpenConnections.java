@@ -18,7 +18,7 @@ final class OpenConnections {
         void with(Connection connection) throws Exception;
     }
 
-    private interface Task {
+    interface Task {
         void run() throws Exception;
     }
 
@@ -151,6 +151,29 @@ final class OpenConnections {
         });
     }
 
+    /** Holds so many connections at once, and rolls each one back. */
+    void rollBack(int connections) throws Exception {
+        if (connections > 0) {
+            withoutAutocommit(taken -> rollBack(connections - 1));
+        }
+    }
+
+    /** Holds so many connections at once, and aborts each one. */
+    void abort(int connections) throws SQLException {
+        if (connections > 0) {
+            try (Connection taken = container.database.getConnection()) {
+                abort(connections - 1);
+                taken.abort(Runnable::run);
+            }
+        }
+    }
+
+    static void inPlainThread(Task task) throws Exception {
+        FutureTask<Void> future = futureOf(task);
+        new Thread(null, future, "plain", 0, false).start();
+        future.get();
+    }
+
     private static boolean blocksAnother(Connection holder) throws SQLException {
         try (PreparedStatement query = holder.prepareStatement("select from pg_locks where pg_backend_pid() = any (pg_blocking_pids(pid))");
              ResultSet waiting = query.executeQuery()) {
@@ -159,12 +182,16 @@ final class OpenConnections {
     }
 
     private static FutureTask<Void> inBackground(Task task) {
-        FutureTask<Void> future = new FutureTask<>(() -> {
+        FutureTask<Void> future = futureOf(task);
+        new Thread(future).start();
+        return future;
+    }
+
+    private static FutureTask<Void> futureOf(Task task) {
+        return new FutureTask<>(() -> {
             task.run();
             return null;
         });
-        new Thread(future).start();
-        return future;
     }
 
     static void await(Callable<Boolean> condition) {

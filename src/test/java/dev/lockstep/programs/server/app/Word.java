@@ -45,6 +45,10 @@ public enum Word {
     DURING_HAND_OVER("thread.closeAndTakeSoon(dataSource.getConnection()); inUserTransaction(() -> {", "});"),
     /** A task of the managed executor has opened a connection. With it, the task stores a row and a message during the body. */
     BESIDE_TASK("executor.submit(withOwnConnection); inUserTransaction(() -> {", "});"),
+    /** Waits for a thread that the server does not manage. */
+    IN_THREAD("inThread(() -> {", "});"),
+    /** On Payara, the body's {@link #CONNECTION}, {@link #JDBC} and hand-overs use a second pool, which has XA. */
+    WITH_XA("withXaPool(() -> {", "});"),
     TRY("try {", "} catch (RuntimeException ignored) { }"),
     /** Holds a row and a message with the same id. */
     TWINS("", ""),
@@ -65,6 +69,11 @@ public enum Word {
     THROW("throw new RuntimeException();"),
     ROLLBACK_ONLY("setRollbackOnly();"),
     BAD_SQL("try { execute(\"select 1 / 0\"); } catch (SQLException ignored) { }"),
+    CLOSE("held.close();"),
+    /** Other requests take many connections from the pool, and roll each one back. */
+    OTHERS_ROLL_BACK("whileOtherRequestsRollBack();"),
+    /** Has the pool replace its idle connections. */
+    RENEW_POOL("abortIdleConnections();"),
     /** Takes a connection that another thread closes after the program. */
     LEAK("leaked.add(dataSource.getConnection());"),
     /** Ignores interrupts until the server has timed the transaction out, and throws. */
