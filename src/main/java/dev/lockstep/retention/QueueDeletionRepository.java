@@ -3,6 +3,7 @@ package dev.lockstep.retention;
 import dev.lockstep.ack.DeadLetterWriteRepository;
 import dev.lockstep.cursor.AckGateRepository;
 import dev.lockstep.cursor.CursorKey;
+import dev.lockstep.cursor.CursorLockRepository;
 import dev.lockstep.cursor.CursorWriteRepository;
 import dev.lockstep.cursor.Cursors;
 import dev.lockstep.cursor.PartitionPage;
@@ -14,6 +15,7 @@ import dev.lockstep.message.DeadMarkRepository;
 import dev.lockstep.message.DelayedMessageRepository;
 import dev.lockstep.message.MessageRemovalRepository;
 import dev.lockstep.platform.database.ConcurrentChangeException;
+import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
@@ -27,6 +29,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -35,6 +38,7 @@ import java.util.UUID;
 @ApplicationScoped
 public class QueueDeletionRepository extends PipelineRepository {
     private static final int MESSAGES_PER_PARTITION = 10;
+    private static final Duration CONTESTED_WAIT = Duration.ofMillis(200);
     private static final String LOCK_TIMEOUT = "jakarta.persistence.lock.timeout";
     /** Hibernate's value of the hint for {@code skip locked}. */
     private static final int SKIP_LOCKED = -2;
@@ -142,14 +146,28 @@ public class QueueDeletionRepository extends PipelineRepository {
     /**
      * The cursors that a purge of locked partitions must move. Nobody can create one there.
      *
-     * @throws ConcurrentChangeException if another transaction has locked one that is new
+     * @throws ConcurrentChangeException if another transaction keeps one locked that is new
      */
     List<CursorKey> cursorsToMove(PartitionPage page) {
         List<Unfinished> cursors = lockUnfinished(SqlArray.bigints(page.ids()));
-        if (!cursors.stream().allMatch(Unfinished::isLocked)) {
-            throw new ConcurrentChangeException("a group has begun to read the queue");
+        List<CursorKey> contested = cursors.stream().filter(one -> !one.isLocked()).map(Unfinished::cursor).toList();
+        if (!contested.isEmpty()) {
+            lockContested(contested);
         }
         return cursors.stream().map(Unfinished::cursor).toList();
+    }
+
+    /** Their holder is usually an ack that ends soon, but it may be waiting for our partitions. */
+    private void lockContested(List<CursorKey> cursors) {
+        Pipeline pipeline = new Pipeline();
+        pipeline.waitAtMost(CONTESTED_WAIT);
+        CursorLockRepository.lock(pipeline, cursors);
+        pipeline.waitAsBefore();
+        try {
+            run(pipeline);
+        } catch (RuntimeException e) {
+            throw DatabaseFailure.isLockTimeout(e) ? new ConcurrentChangeException("a group has begun to read the queue") : e;
+        }
     }
 
     private List<Unfinished> lockUnfinished(SqlArray partitionIds) {

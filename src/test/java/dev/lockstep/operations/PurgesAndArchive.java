@@ -1,7 +1,9 @@
 package dev.lockstep.operations;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
@@ -9,6 +11,10 @@ import dev.lockstep.testing.Http;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -42,6 +48,35 @@ interface PurgesAndArchive extends OperatedServer {
             eventually().until(() -> storedMessages(partitionId(queue, "Default")) == 1);
         }
         assertEquals("duplicate", broker().push(queue, "Default", "m5", 5).json().at("/0/status").asText());
+    }
+
+    /** In each round, the groups create their cursors while the purge takes its locks. */
+    @Test
+    default void purgesWhileGroupsBeginOnNewPartitions() {
+        String queue = Broker.unique("purged");
+        configure(queue, Map.of("ordered", false, "maxLeased", 5));
+        AtomicBoolean isOver = new AtomicBoolean();
+        Semaphore acks = new Semaphore(0);
+        List<CompletableFuture<Void>> consumers = IntStream.range(0, 6).mapToObj(n -> CompletableFuture.runAsync(() -> {
+            while (!isOver.get()) {
+                Broker.messages(broker().pop(queue, "subscriptionMode=all&wait=true&timeout=300&batch=1&consumerGroup=g" + n % 3))
+                    .forEach(message -> acks.release(broker().ack(message, "completed").status() == 200 ? 1 : 0));
+            }
+        }, task -> new Thread(task).start())).toList();
+        try {
+            for (int round = 0; round < 100; round++) {
+                String prefix = round + "-";
+                acks.drainPermits();
+                broker().push(IntStream.range(0, 40).mapToObj(i -> Broker.item(queue, prefix + i % 20, null, i)).toList());
+                assertTrue(assertDoesNotThrow(() -> acks.tryAcquire(6, LIMIT.toSeconds(), TimeUnit.SECONDS)));
+                Http.Response purge = server().http().delete("/api/v1/resources/queues/" + queue + "/messages");
+                assertEquals(200, purge.status(), purge::text);
+            }
+        } finally {
+            isOver.set(true);
+        }
+        consumers.forEach(CompletableFuture::join);
+        assertEquals(List.of(), payloads(queue));
     }
 
     @Test

@@ -118,6 +118,11 @@ public final class Pipeline {
         update("set local lock_timeout = " + limit.toMillis());
     }
 
+    /** Undoes {@link #waitAtMost}. */
+    public void waitAsBefore() {
+        Optional.ofNullable(LockWait.timeout()).ifPresentOrElse(this::waitAtMost, () -> update("set local lock_timeout = default"));
+    }
+
     /**
      * Adds statements that find out whether locks are free, and keep none. If they wait for longer than the patience, the call fails as
      * {@link DatabaseFailure#LOCKED} and is not tried again. The statements behind them have the former limit.
