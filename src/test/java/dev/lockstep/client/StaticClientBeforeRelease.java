@@ -20,12 +20,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jboss.arquillian.container.test.api.Deployer;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.arquillian.test.api.ArquillianResource;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.importer.ExplodedImporter;
 import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
@@ -43,6 +45,11 @@ class StaticClientBeforeRelease {
     @Deployment(name = "lockstep", order = 1, testable = false)
     static WebArchive lockstep() {
         return LockstepArchive.with();
+    }
+
+    @Deployment(name = "neighbour", order = 2, testable = false)
+    static WebArchive neighbour() {
+        return ShrinkWrap.create(WebArchive.class, "neighbour.war").addAsWebResource(new StringAsset("text"), "page.txt");
     }
 
     @Deployment(name = NAME, managed = false, testable = false)
@@ -77,7 +84,17 @@ class StaticClientBeforeRelease {
             deployer.undeploy(NAME);
         }
 
-        await().pollInterval(Duration.ofSeconds(10)).atMost(Duration.ofSeconds(90)).until(() -> !isLoadedIn(process.text()));
+        await().pollInterval(Duration.ofSeconds(10)).atMost(Duration.ofSeconds(90)).until(() -> {
+            occupyIdleThreads();
+            return !isLoadedIn(process.text());
+        });
+    }
+
+    /** An idle thread of WildFly refers to its last request, and so to that request's application. */
+    private static void occupyIdleThreads() {
+        Http server = Http.to(Integer.getInteger("test.http.port"));
+        IntStream.range(0, 32).mapToObj(i -> server.sendAsync("GET", "/neighbour/page.txt", null)).toList()
+            .forEach(response -> assertEquals(200, response.join().status()));
     }
 
     /** The histogram begins with a full garbage collection. */
