@@ -67,6 +67,11 @@ final class FaultyNodes implements AutoCloseable {
         ServedQueue.await(() -> node.http().get(RunningCalls.PATH).text().equals("0"));
     }
 
+    /** After a claim without an answer, a node locks its cursors to look for the lease. Meanwhile, pops skip these partitions. */
+    void awaitReleases(ServerProcess node) {
+        ServedQueue.await(() -> node.http().get(RunningCalls.RELEASES).text().equals("0"));
+    }
+
     void count(String commit, Fate fate) {
         struck.computeIfAbsent(commit, any -> new EnumMap<>(Fate.class)).merge(fate, 1, Integer::sum);
     }

@@ -227,6 +227,9 @@ final class FaultyWire extends Wire {
             if (response.get().isEmpty()) {
                 history.awaitNoStrayLease();
             }
+            if (claim.isCaught() && !mishap.get().fate().commits()) {
+                nodes.awaitReleases(call.node());
+            }
         });
         return new Pop(response.get(), mishap.filter(any -> claim.isCaught()));
     }

@@ -13,6 +13,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 @WebFilter(urlPatterns = {"/api/*", RunningCalls.PATH}, asyncSupported = true)
 public class RunningCalls extends HttpFilter {
     static final String PATH = InsideServer.PATH + "running";
+    /** Counts the threads that release leases in the background instead. */
+    static final String RELEASES = PATH + "?releases";
 
     private final AtomicInteger running = new AtomicInteger();
 
@@ -20,7 +22,8 @@ public class RunningCalls extends HttpFilter {
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         if (request.getRequestURI().equals(PATH)) {
-            response.getWriter().print(running.get());
+            response.getWriter().print(request.getQueryString() == null ? running.get()
+                : Thread.getAllStackTraces().keySet().stream().filter(one -> one.getName().equals("lockstep-lease-release")).count());
             return;
         }
         running.incrementAndGet();
