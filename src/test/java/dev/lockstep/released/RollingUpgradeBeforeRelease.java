@@ -40,7 +40,7 @@ class RollingUpgradeBeforeRelease {
     private final AtomicInteger sent = new AtomicInteger();
     private final List<RuntimeException> failedSends = new CopyOnWriteArrayList<>();
 
-    /** Both upgrades lock tables that running jobs use. */
+    /** The first upgrade locks tables that running jobs use. */
     static Stream<Release> releases() {
         return Stream.of(Release.V1_4_0, Release.latest());
     }
@@ -68,7 +68,7 @@ class RollingUpgradeBeforeRelease {
             }
             awaitProgress();
             assertEquals(200, secondOld.http().get("/health").status());
-            assertTrue(isUpgradeUnderWay());
+            assertEquals(formatOf(firstNew) > formatOf(secondOld), isUpgradeUnderWay());
             bulk.work(firstNew, secondOld);
             bulk.work(secondOld, firstNew);
             assertEquals(release.compareTo(Release.V1_7_0) >= 0, bulk.hasMarks(), "marks, which nodes before 1.7.0 cannot read");
@@ -129,6 +129,10 @@ class RollingUpgradeBeforeRelease {
 
     private static String versionOf(ServerProcess node) {
         return node.http().get("/health").json().required("version").asText();
+    }
+
+    private static int formatOf(ServerProcess node) {
+        return node.http().get("/health").json().required("dataFormat").asInt();
     }
 
     private boolean isUpgradeUnderWay() {
