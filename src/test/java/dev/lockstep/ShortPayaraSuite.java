@@ -35,6 +35,8 @@ import org.junit.platform.suite.api.Suite;
     "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aConnectionThatAnotherRequestHasTakenOverStaysOutside",
     "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aConnectionThatIsClosedInAnotherTransactionStaysInItsOwn",
     "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aNewConnectionThatIsClosedInAnotherTransactionStaysInItsOwn",
+    "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aConnectionThatPayaraIsGivingToAnotherRequestStaysOutside",
+    "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aConnectionWithXaMayBeClosedInAnotherTransaction",
     "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aConnectionWithXaThatAnotherRequestHasTakenOverStaysOutside",
     "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aConnectionWithXaStillJoinsAfterItHasBeenShared",
     "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aConnectionDoesNotReturnToThePoolWhileItIsEnlisted",

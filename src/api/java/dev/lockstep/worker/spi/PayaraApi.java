@@ -7,6 +7,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -55,6 +56,9 @@ final class PayaraApi {
     private final Method connectionsToAdd;
     private final Method sharedHandles;
     private final Method connectionOfTransaction;
+    private final Method enlistedOfPool;
+    private final Method specification;
+    private final Method pool;
     private final Property ofThread;
     private final Class<?>[] connectionListener;
     private final Class<?> listener;
@@ -112,6 +116,7 @@ final class PayaraApi {
         Class<?> serversTransaction = Class.forName("com.sun.enterprise.transaction.api.JavaEETransaction");
         ofThread = Property.of(ofConnections, "CurrentTransaction", serversTransaction);
         connectionOfTransaction = serversTransaction.getMethod("getNonXAResource");
+        enlistedOfPool = serversTransaction.getMethod("getResources", Object.class);
         Class<?> connection = Class.forName("com.sun.enterprise.transaction.spi.TransactionalResource");
         enlist = ofConnections.getMethod("enlistResource", Transaction.class, connection);
         isEnlisted = connection.getMethod("isEnlisted");
@@ -120,6 +125,8 @@ final class PayaraApi {
         Class<?> pooled = Class.forName("com.sun.enterprise.resource.ResourceHandle");
         ofApplication = pooled.getMethod("getUserConnection");
         sharedHandles = pooled.getMethod("getShareCount");
+        specification = pooled.getMethod("getResourceSpec");
+        pool = specification.getReturnType().getMethod("getPoolInfo");
         managed = pooled.getMethod("getResource");
         listenerOfPool = pooled.getMethod("getListener");
         connectionListener = new Class<?>[] {listenerOfPool.getReturnType(),
@@ -166,10 +173,14 @@ final class PayaraApi {
         return Proxy.newProxyInstance(PayaraApi.class.getClassLoader(), connectionListener, events);
     }
 
-    /** Whether the thread has a transaction, and the connection is in a different one without XA. */
+    /** Whether the thread has a transaction, and the connection is in a different one. */
     boolean isInAnotherTransaction(Object connection) {
-        return call(ofThread.getter(), connectionManager) != null && isInLocalTransaction(connection)
-            && !connectionOfThread().equals(Optional.of(connection));
+        Object own = call(ofThread.getter(), connectionManager);
+        if (own == null || !isEnlisted(connection)) {
+            return false;
+        }
+        Object enlisted = call(enlistedOfPool, own, call(pool, Objects.requireNonNull(call(specification, connection))));
+        return !(enlisted instanceof Collection<?> some && some.contains(connection));
     }
 
     /** The connection without XA on which the thread's transaction commits. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Passes the events of a JDBC connection on to Payara's pool. If a connection is closed inside another transaction than its own, the pool
- * would hand it out at once, with its uncommitted rows. So that transaction is hidden from the pool.
+ * would hand it out at once, with its uncommitted rows, or with XA fail and never get it back. So that transaction is hidden from the pool.
  */
 @NullMarked
 final class PayaraCloseListener implements InvocationHandler {

@@ -21,24 +21,21 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class PayaraConnections extends AbstractList<Object> {
     private final PayaraApi api;
-    private final @Nullable Object component;
     private final List<Object> open;
     private final Supplier<List<Object>> forAdding;
     private final boolean chooses;
 
-    private PayaraConnections(PayaraApi api, @Nullable Object component, List<Object> open, Supplier<List<Object>> forAdding,
-            boolean chooses) {
+    private PayaraConnections(PayaraApi api, List<Object> open, Supplier<List<Object>> forAdding, boolean chooses) {
         this.api = api;
-        this.component = component;
         this.open = open;
         this.forAdding = forAdding;
         this.chooses = chooses;
     }
 
     /** A new list. It also leaves out connections that only read, or are in a transaction that the application commits itself. */
-    static PayaraConnections choosing(PayaraApi api, @Nullable Object component) {
+    static PayaraConnections choosing(PayaraApi api) {
         List<Object> open = new ArrayList<>();
-        return new PayaraConnections(api, component, open, () -> open, true);
+        return new PayaraConnections(api, open, () -> open, true);
     }
 
     /**
@@ -46,8 +43,8 @@ final class PayaraConnections extends AbstractList<Object> {
      *
      * @param forAdding returns the same list, and creates it if Payara has none yet
      */
-    static PayaraConnections viewOf(PayaraApi api, @Nullable Object component, List<Object> open, Supplier<List<Object>> forAdding) {
-        return new PayaraConnections(api, component, open, forAdding, false);
+    static PayaraConnections viewOf(PayaraApi api, List<Object> open, Supplier<List<Object>> forAdding) {
+        return new PayaraConnections(api, open, forAdding, false);
     }
 
     @Override
@@ -113,8 +110,7 @@ final class PayaraConnections extends AbstractList<Object> {
     }
 
     private boolean isOwn(Object connection) {
-        return PayaraLoan.of(api, connection).map(loan -> loan.isOpenIn(open))
-            .orElseGet(() -> PayaraApi.call(api.holder.getter(), connection) == component);
+        return PayaraLoan.of(api, connection).filter(loan -> loan.isOpenIn(open)).isPresent();
     }
 
     /** Payara enlists without a lock, so the connection could be back in the pool by then. Returns whether to leave it to Payara. */

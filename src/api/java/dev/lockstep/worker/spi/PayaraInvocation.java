@@ -95,11 +95,10 @@ final class PayaraInvocation {
     /** Puts {@link PayaraConnections} in front of the list that an EJB has. A task that runs again already has them. */
     void watchConnectionsOfEjb() {
         Object own = get(api.connections);
-        Object component = get(api.instance);
         if (own != null && !Proxy.isProxyClass(own.getClass())) {
             set(api.connections, providing(() -> {
                 List<Object> open = PayaraApi.asList(call(api.listedConnections, own));
-                return PayaraConnections.viewOf(api, component, open, () -> open);
+                return PayaraConnections.viewOf(api, open, () -> open);
             }));
         }
     }
@@ -115,7 +114,7 @@ final class PayaraInvocation {
         plain.set(api.instance, component);
         plain.set(api.connections, null);
         set(api.connections, providing(() ->
-            PayaraConnections.viewOf(api, component, api.openConnections(plain.invocation), () -> api.connectionsToAdd(plain.invocation))));
+            PayaraConnections.viewOf(api, api.openConnections(plain.invocation), () -> api.connectionsToAdd(plain.invocation))));
     }
 
     /**
@@ -267,9 +266,8 @@ final class PayaraInvocation {
 
     /** The tasks of a managed executor get a copy of the invocation, so each thread needs its own list. */
     private Object noConnections() {
-        Object component = get(api.instance);
         Map<Thread, List<Object>> open = new ConcurrentHashMap<>();
-        return providing(() -> open.computeIfAbsent(Thread.currentThread(), thread -> PayaraConnections.choosing(api, component)));
+        return providing(() -> open.computeIfAbsent(Thread.currentThread(), thread -> PayaraConnections.choosing(api)));
     }
 
     /** Payara asks for the list whenever a transaction comes into the invocation, or returns to it. */

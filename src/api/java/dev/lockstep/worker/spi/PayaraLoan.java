@@ -29,7 +29,7 @@ final class PayaraLoan {
         PayaraApi.call(api.holder.setter(), connection, new PayaraLoan(api, connection, list));
     }
 
-    /** Empty if a managed thread has closed the connection, or if its holder is not one of our applications. */
+    /** Empty if a managed thread has closed the connection, if another is just taking it, or if its holder does not use Lockstep. */
     static Optional<PayaraLoan> of(PayaraApi api, Object connection) {
         return PayaraApi.call(api.holder.getter(), connection) instanceof PayaraLoan loan ? Optional.of(loan) : Optional.empty();
     }

@@ -69,6 +69,18 @@ class ServerProgramsOnPayara implements ProgramCases {
             .flatMap(ProgramCases::inEachComponent));
     }
 
+    @Test
+    void aConnectionThatPayaraIsGivingToAnotherRequestStaysOutside() {
+        assertEachObeysAlone(ProgramCases.inEachComponent("during_take_over { twins { jdbc apply } throw }"));
+    }
+
+    @Test
+    void aConnectionWithXaMayBeClosedInAnotherTransaction() {
+        assertEachObeysAlone(Stream.of("ejb_requires_new { close }", "requires_new { close }", "in_thread { ejb_requires_new { close } }")
+            .map("with_xa { connection { user_transaction { twins { held apply_at_commit } %s throw } } }"::formatted)
+            .flatMap(ProgramCases::inEachComponent));
+    }
+
     /** No application has had the connection before, and Lockstep takes it first. */
     @Test
     void aNewConnectionThatIsClosedInAnotherTransactionStaysInItsOwn() {

@@ -48,16 +48,21 @@ final class HandOver {
 
     /** Starts when Payara logs that it is about to enlist a connection for this thread. */
     void startAtEnlistment() {
+        whenPayaraLogs(".enlistResource", this::start);
+    }
+
+    /** Runs code in this thread when Payara's transaction manager next logs the text. */
+    static void whenPayaraLogs(String text, Runnable code) {
         Thread caller = Thread.currentThread();
         LogManager loggers = LogManager.getLogManager();
         Logger logger = loggers.getLogger(Collections.list(loggers.getLoggerNames()).stream()
             .filter(name -> name.endsWith(".jta.com.sun.enterprise.transaction")).findFirst().orElseThrow());
         Level level = logger.getLevel();
         logger.setFilter(line -> {
-            if (Thread.currentThread() == caller && line.getMessage().contains(".enlistResource")) {
+            if (Thread.currentThread() == caller && line.getMessage().contains(text)) {
                 logger.setLevel(level);
                 logger.setFilter(null);
-                start();
+                code.run();
             }
             return line.getLevel().intValue() > Level.FINE.intValue();
         });

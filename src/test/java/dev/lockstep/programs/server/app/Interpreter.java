@@ -118,7 +118,11 @@ final class Interpreter {
             case CLOSED_DURING_BEGIN -> connections.closingDuringBegin(() -> run(body, current, held));
             case AFTER_HAND_OVER -> call(word, body, books.begin(), held, code -> besideHandOver(HandOver::start, code));
             case DURING_HAND_OVER -> call(word, body, books.begin(), held, code -> besideHandOver(HandOver::startAtEnlistment, code));
-            case BESIDE_TASK -> call(word, body, books.begin(), held, this::besideTask);
+            case BESIDE_TASK -> call(word, body, books.begin(), held, code -> besideTask(false, code));
+            case DURING_TAKE_OVER -> call(word, body, books.begin(), held, code -> {
+                OpenConnections.inPlainThread(container.database.getConnection()::close);
+                besideTask(true, code);
+            });
             case IN_THREAD -> OpenConnections.inPlainThread(() -> runQuietly(body, books.none(), held));
             case WITH_XA -> {
                 pool = container.xaPool();
@@ -187,13 +191,19 @@ final class Interpreter {
         });
     }
 
-    private void besideTask(Runnable body) throws Exception {
+    private void besideTask(boolean beginsDuringTake, Runnable body) throws Exception {
         CompletableFuture<Void> isOpen = new CompletableFuture<>();
         CompletableFuture<Void> hasBegun = new CompletableFuture<>();
+        Runnable awaitBegin = () -> {
+            isOpen.complete(null);
+            hasBegun.join();
+        };
         Future<?> task = container.executor.submit(() -> {
+            if (beginsDuringTake) {
+                HandOver.whenPayaraLogs(".registerComponentResource", awaitBegin);
+            }
             try (Connection own = container.database.getConnection()) {
-                isOpen.complete(null);
-                hasBegun.join();
+                awaitBegin.run();
                 writeAndRun(own, List.of(), books.none(), null);
                 return null;
             }

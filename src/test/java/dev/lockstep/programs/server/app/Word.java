@@ -45,6 +45,8 @@ public enum Word {
     DURING_HAND_OVER("thread.closeAndTakeSoon(dataSource.getConnection()); inUserTransaction(() -> {", "});"),
     /** A task of the managed executor has opened a connection. With it, the task stores a row and a message during the body. */
     BESIDE_TASK("executor.submit(withOwnConnection); inUserTransaction(() -> {", "});"),
+    /** A plain thread has closed a connection, and Payara is giving it to a managed task, which goes on like that of the last word. */
+    DURING_TAKE_OVER("thread.close(dataSource.getConnection()); executor.submit(withOwnConnection); inUserTransaction(() -> {", "});"),
     /** Waits for a thread that the server does not manage. */
     IN_THREAD("inThread(() -> {", "});"),
     /** On Payara, the body's {@link #CONNECTION}, {@link #JDBC} and hand-overs use a second pool, which has XA. */
