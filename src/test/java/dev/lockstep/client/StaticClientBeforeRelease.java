@@ -20,7 +20,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jboss.arquillian.container.test.api.Deployer;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -73,6 +72,8 @@ class StaticClientBeforeRelease {
 
     @Test
     void theApplicationIsUnloadedAfterItsUndeployment() throws Exception {
+        // a worker thread of WildFly refers to its first request for as long as it lives
+        assertEquals(200, Http.to(Integer.getInteger("test.http.port")).get("/neighbour/page.txt").status());
         deployer.deploy(NAME);
         Http.Response process;
         try {
@@ -84,17 +85,7 @@ class StaticClientBeforeRelease {
             deployer.undeploy(NAME);
         }
 
-        await().pollInterval(Duration.ofSeconds(10)).atMost(Duration.ofSeconds(90)).until(() -> {
-            occupyIdleThreads();
-            return !isLoadedIn(process.text());
-        });
-    }
-
-    /** An idle thread of WildFly refers to its last request, and so to that request's application. */
-    private static void occupyIdleThreads() {
-        Http server = Http.to(Integer.getInteger("test.http.port"));
-        IntStream.range(0, 32).mapToObj(i -> server.sendAsync("GET", "/neighbour/page.txt", null)).toList()
-            .forEach(response -> assertEquals(200, response.join().status()));
+        await().pollInterval(Duration.ofSeconds(10)).atMost(Duration.ofSeconds(90)).until(() -> !isLoadedIn(process.text()));
     }
 
     /** The histogram begins with a full garbage collection. */
