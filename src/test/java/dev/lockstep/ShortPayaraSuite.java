@@ -37,6 +37,7 @@ import org.junit.platform.suite.api.Suite;
     "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aNewConnectionThatIsClosedInAnotherTransactionStaysInItsOwn",
     "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aConnectionThatPayaraIsGivingToAnotherRequestStaysOutside",
     "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aConnectionWithXaMayBeClosedInAnotherTransaction",
+    "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aConnectionStaysInATransactionThatTheApplicationSuspends",
     "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aConnectionWithXaThatAnotherRequestHasTakenOverStaysOutside",
     "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aConnectionWithXaStillJoinsAfterItHasBeenShared",
     "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aConnectionDoesNotReturnToThePoolWhileItIsEnlisted",

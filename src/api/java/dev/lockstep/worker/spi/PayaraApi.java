@@ -175,8 +175,17 @@ final class PayaraApi {
 
     /** Whether the thread has a transaction, and the connection is in a different one. */
     boolean isInAnotherTransaction(Object connection) {
-        Object own = call(ofThread.getter(), connectionManager);
-        if (own == null || !isEnlisted(connection)) {
+        return isInAnother(call(ofThread.getter(), connectionManager), connection);
+    }
+
+    /** Whether the invocation has a transaction, and the connection is in a different one. Without XA, it cannot be in both. */
+    boolean isInSuspendedTransaction(Object connection) {
+        Object invocation = call(current, manager);
+        return invocation != null && !supportsXa(connection) && isInAnother(call(transaction.getter(), invocation), connection);
+    }
+
+    private boolean isInAnother(@Nullable Object own, Object connection) {
+        if (own == null || !enlistedOfPool.getDeclaringClass().isInstance(own) || !isEnlisted(connection)) {
             return false;
         }
         Object enlisted = call(enlistedOfPool, own, call(pool, Objects.requireNonNull(call(specification, connection))));

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The open connections of an invocation. Payara goes through them to enlist them, so that leaves out those that another thread or
- * invocation has closed. Payara would keep them, although they may serve another request by now.
+ * invocation has closed. Payara would keep them, although they may serve another request by now. It also leaves out those of a
+ * suspended transaction, whose rows would commit with the new one.
  */
 @NullMarked
 final class PayaraConnections extends AbstractList<Object> {
@@ -131,7 +132,8 @@ final class PayaraConnections extends AbstractList<Object> {
 
     private List<Object> joining() {
         open.removeIf(one -> !isOwn(one));
-        return chooses ? choose(List.copyOf(open)) : List.copyOf(open);
+        List<Object> own = open.stream().filter(one -> !api.isInSuspendedTransaction(one)).toList();
+        return chooses ? choose(own) : own;
     }
 
     private List<Object> choose(List<Object> own) {

@@ -128,6 +128,14 @@ interface ProgramCases {
     }
 
     @Test
+    default void aConnectionStaysInATransactionThatTheApplicationSuspends() {
+        assertEachObeysAlone(Stream.of("twins { jdbc apply } } } twins { held apply_at_commit } throw",
+                "twins { jdbc apply } rollback_only } } twins { held apply_at_commit }", "close twins { jdbc apply } } } others_roll_back")
+            .map("user_transaction { connection { twins { held apply_at_commit } suspended { user_transaction { %s } }"::formatted)
+            .flatMap(ProgramCases::inEachComponent));
+    }
+
+    @Test
     default void aTransactionInsideASuspendedOneHasItsOwnOutcome() {
         application().assertObey(Stream.of("jdbc", "hibernate flush").flatMap(row -> Stream.of(
             "required { twins { %s apply } not_supported { user_transaction { twins { jdbc apply } } } throw }".formatted(row),

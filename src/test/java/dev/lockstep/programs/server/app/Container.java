@@ -10,6 +10,7 @@ import jakarta.inject.Inject;
 import jakarta.jms.ConnectionFactory;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
+import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.UserTransaction;
 import javax.naming.InitialContext;
@@ -43,6 +44,12 @@ public class Container {
     @SuppressWarnings("BanJNDI")
     UserTransaction userTransaction() throws NamingException {
         return InitialContext.doLookup("java:comp/UserTransaction");
+    }
+
+    @SuppressWarnings("BanJNDI")
+    TransactionManager transactionManager() throws NamingException {
+        return InitialContext.doLookup(System.getProperty("jboss.home.dir") == null ? "java:appserver/TransactionManager"
+            : "java:/TransactionManager");
     }
 
     @SuppressWarnings("BanJNDI")

@@ -9,6 +9,7 @@ import jakarta.jms.JMSContext;
 import jakarta.persistence.EntityManager;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionManager;
 import jakarta.transaction.UserTransaction;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -123,6 +124,7 @@ final class Interpreter {
                 OpenConnections.inPlainThread(container.database.getConnection()::close);
                 besideTask(true, code);
             });
+            case SUSPENDED -> call(word, body, books.none(), held, this::suspending);
             case IN_THREAD -> OpenConnections.inPlainThread(() -> runQuietly(body, books.none(), held));
             case WITH_XA -> {
                 pool = container.xaPool();
@@ -180,6 +182,16 @@ final class Interpreter {
             throw e;
         }
         transaction.commit();
+    }
+
+    private void suspending(Runnable body) throws Exception {
+        TransactionManager manager = container.transactionManager();
+        jakarta.transaction.Transaction suspended = manager.suspend();
+        try {
+            body.run();
+        } finally {
+            manager.resume(suspended);
+        }
     }
 
     private void besideHandOver(Consumer<HandOver> start, Runnable body) throws Exception {

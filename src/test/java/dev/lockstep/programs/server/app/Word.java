@@ -47,6 +47,8 @@ public enum Word {
     BESIDE_TASK("executor.submit(withOwnConnection); inUserTransaction(() -> {", "});"),
     /** A plain thread has closed a connection, and Payara is giving it to a managed task, which goes on like that of the last word. */
     DURING_TAKE_OVER("thread.close(dataSource.getConnection()); executor.submit(withOwnConnection); inUserTransaction(() -> {", "});"),
+    /** Suspends the transaction with the server's {@code TransactionManager}, as Spring does. */
+    SUSPENDED("suspending(() -> {", "});"),
     /** Waits for a thread that the server does not manage. */
     IN_THREAD("inThread(() -> {", "});"),
     /** On Payara, the body's {@link #CONNECTION}, {@link #JDBC} and hand-overs use a second pool, which has XA. */
