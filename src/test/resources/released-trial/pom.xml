@@ -16,6 +16,11 @@
   </dependencyManagement>
 
   <dependencies>
+    <!-- first, so that it hides any newer one that Lockstep brings -->
+    <dependency>
+      <groupId>org.apache.activemq</groupId><artifactId>artemis-commons</artifactId>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-jms</artifactId><version>${version.lockstep}</version></dependency>
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-testkit</artifactId><version>${version.lockstep}</version></dependency>
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-spring-boot-starter</artifactId><version>${version.lockstep}</version></dependency>
@@ -28,6 +33,7 @@
     <!-- Only the programs that TrialProgram names get these. With JPA, Spring Boot would give the others another transaction manager. -->
     <dependency><groupId>org.hibernate.orm</groupId><artifactId>hibernate-core</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.springframework</groupId><artifactId>spring-orm</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.messaginghub</groupId><artifactId>pooled-jms</artifactId><version>3.1.9</version><scope>provided</scope></dependency>
     <dependency><groupId>org.json</groupId><artifactId>json</artifactId><version>20250517</version><scope>provided</scope></dependency>
   </dependencies>
 

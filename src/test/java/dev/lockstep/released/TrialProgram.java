@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 /** A program that has found a difference between two releases. It prints what it observes in lines that begin with "= ". */
 record TrialProgram(String name, Path expected) {
     private static final Path EXPECTED = Release.sourcesOf(Release.TRIAL).resolve("expected");
-    private static final Set<String> WITH_PROVIDED = Set.of("MapperWithUnnamedModule", "SpringHibernatePostCommit", "SpringJpaInEvent");
+    private static final Set<String> WITH_PROVIDED =
+        Set.of("MapperWithUnnamedModule", "PooledClientAcknowledge", "SpringHibernatePostCommit", "SpringJpaInEvent");
 
     /** CI leaves out the programs of earlier trials, whose output is in the subfolder {@code earlier}. */
     static List<TrialProgram> tested() throws IOException {
