@@ -25,6 +25,8 @@ public final class CountingProxy implements AutoCloseable {
     public static final String MARK = "counted-by-the-proxy";
     /** PostgreSQL's message that it is ready, and in no transaction. */
     private static final String IDLE = "Z\0\0\0\5I";
+    /** Some versions of the driver write this by itself, and send the first statement without waiting for the answer. */
+    private static final String BEGIN = "Q\0\0\0\nBEGIN\0";
 
     /** Part of the notice that PostgreSQL sends for each query after {@link #revealQueries}. */
     private static final Pattern PLAN = Pattern.compile(" ms  plan:", Pattern.LITERAL);
@@ -131,9 +133,15 @@ public final class CountingProxy implements AutoCloseable {
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
             byte[] buffer = new byte[64 * 1024];
+            String unsent = "";
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-                count.accept(new String(buffer, 0, read, StandardCharsets.ISO_8859_1));
-                out.write(buffer, 0, read);
+                unsent += new String(buffer, 0, read, StandardCharsets.ISO_8859_1);
+                // an early answer to BEGIN would look like the end of a round trip
+                if (!unsent.equals(BEGIN)) {
+                    count.accept(unsent);
+                    out.write(unsent.getBytes(StandardCharsets.ISO_8859_1));
+                    unsent = "";
+                }
             }
         } catch (IOException closed) {
             // the other side has closed the connection
