@@ -283,6 +283,7 @@ class SpringJmsSessionsIT extends OnSharedServer {
             none -> commit(status -> context.publishEvent(listener)), Events.class);
 
         assertEquals(List.of(), Row.names());
+        assertSays("the transaction cannot commit", refusals.get(0));
         assertSays("a send has failed", refusals.get(0));
     }
 
