@@ -129,6 +129,9 @@ final class CommitCheck implements TransactionSynchronization {
         } else if (jpa != null) {
             jpa.checkAfterFlush(this::requireCommittable);
         } else if (isRollbackOnly()) {
+            if (PushContext.of(database).isInCallback()) {
+                LatePushes.reportLoss();
+            }
             // with JDBC, Spring would commit first and then report a rollback
             new JdbcTemplate(database).execute("rollback and chain; set transaction read only");
         }

@@ -187,7 +187,11 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
         if (hasEnded) {
             return;
         }
-        if (isCompleting || status == STATUS_ROLLED_BACK || isRollbackOnly) {
+        boolean isInCallback = !isCompleting && status != STATUS_ROLLED_BACK;
+        if (isInCallback && hasPushed && (isRollbackOnly || ConnectionState.isAborted(holder.getConnection()))) {
+            LatePushes.reportLoss();
+        }
+        if (!isInCallback || isRollbackOnly) {
             rollBack();
         } else {
             commit();

@@ -31,11 +31,20 @@ final class LatePushes implements TransactionSynchronization {
 
     static void commit(DataSource database) {
         new JdbcTemplate(database).execute((Connection connection) -> {
+            if (ConnectionState.isAborted(connection)) {
+                reportLoss();
+            }
             if (!connection.getAutoCommit()) {
                 connection.commit();
             }
             return null;
         });
+    }
+
+    /** Throws nothing, because the caller would repeat a transaction that has committed. */
+    static void reportLoss() {
+        LOG.error("The pushes of afterCommit callbacks are lost, because a failure in one of them has undone their work."
+            + " Give each callback a transaction of its own, with @Transactional(propagation = REQUIRES_NEW)");
     }
 
     static void warnOfLostEntities(DataSource database) {

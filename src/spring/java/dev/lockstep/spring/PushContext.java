@@ -37,6 +37,11 @@ sealed interface PushContext {
         return this instanceof Managed || this instanceof Untracked;
     }
 
+    /** Whether the push comes from an {@code afterCommit} callback of a tracked transaction. */
+    default boolean isInCallback() {
+        return this instanceof Managed managed && managed.transaction().hasCommitted();
+    }
+
     static PushContext of(DataSource database) {
         Object bound = TransactionSynchronizationManager.getResource(database);
         if (bound instanceof FinishedConnection finished) {

@@ -17,6 +17,9 @@ import java.util.Set;
  * <p>A JMS send outside a transaction, or in a read-only one, is stored whatever becomes of the rows.
  */
 final class ProgramBooks {
+    /** The log says this if the pushes of callbacks could not commit. */
+    static final String LOSS_REPORT = "pushes of afterCommit callbacks are lost";
+
     /** A transaction that the program has declared. */
     static final class Declared {
         /** Null unless this is a savepoint. */
@@ -59,6 +62,7 @@ final class ProgramBooks {
         boolean isPushed;
         boolean isSentAlone;
         boolean wasRowFirst;
+        boolean isInFailedMethod;
 
         private Entry(String name, Declared declared, boolean isInCallback) {
             this.name = name;
@@ -69,7 +73,7 @@ final class ProgramBooks {
 
     private final List<Entry> entries = new ArrayList<>();
     private final List<String> refusals = new ArrayList<>();
-    private boolean hasAnyFailure;
+    private boolean hasReportedLoss;
 
     Entry enter(String name, Declared declared, boolean isInCallback) {
         entries.add(new Entry(name, declared, isInCallback));
@@ -77,10 +81,21 @@ final class ProgramBooks {
     }
 
     void noteFailure(Declared declared) {
-        hasAnyFailure = true;
         if (declared != null) {
             declared.root().isDisturbed = true;
         }
+    }
+
+    int size() {
+        return entries.size();
+    }
+
+    void noteFailedMethod(int firstEntry) {
+        entries.subList(firstEntry, entries.size()).forEach(entry -> entry.isInFailedMethod = true);
+    }
+
+    void noteReportedLoss() {
+        hasReportedLoss = true;
     }
 
     void noteWrongRefusal(RuntimeException refusal) {
@@ -118,10 +133,14 @@ final class ProgramBooks {
         return !root.hasPushed || row == entry.hasRow && message == entry.isPushed;
     }
 
-    /** A listener's push commits at once, with its earlier SQL. A callback's commits with all its SQL, unless something fails. */
+    /**
+     * A listener's push commits at once, with its earlier SQL. A callback's commits with all its SQL, unless its method fails or the log
+     * reports its loss.
+     */
     private boolean isAllowedWithoutTransaction(Entry entry, boolean row, boolean message) {
         if (entry.isInCallback) {
-            return (message || hasAnyFailure) && (!entry.isJdbc || row == message || row && entry.isAutocommitted);
+            return (message || hasReportedLoss || entry.isInFailedMethod)
+                && (!entry.isJdbc || row == message || row && entry.isAutocommitted);
         }
         return message && (row || !entry.isJdbc || !entry.wasRowFirst);
     }

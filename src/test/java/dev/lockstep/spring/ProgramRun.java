@@ -51,6 +51,9 @@ final class ProgramRun {
         }
     }
 
+    /** The program that this thread has begun last. A listener's callbacks run after its method has returned. */
+    static final ThreadLocal<ProgramRun> LATEST = new ThreadLocal<>();
+
     final Program program;
     final ProgramBooks books = new ProgramBooks();
     /** The transaction of the listener, if one runs the program. */
@@ -67,10 +70,12 @@ final class ProgramRun {
     }
 
     void runAsRequest() {
+        LATEST.set(this);
         runCaught(program.body(), Place.NOWHERE, Phases.NONE);
     }
 
     void runAsListener() {
+        LATEST.set(this);
         Place place = new Place(ofListener, false, true);
         run(program.body(), place, Phases.of(place));
     }
@@ -270,6 +275,7 @@ final class ProgramRun {
         private final Program.Method method;
         private final Place outer;
         private final Phases outerPhases;
+        private final int firstEntry = books.size();
         private Place place;
         private boolean hasReturned;
 
@@ -340,6 +346,7 @@ final class ProgramRun {
 
         private void fail() {
             books.noteFailure(place.declared());
+            books.noteFailedMethod(firstEntry);
             if (declares()) {
                 place.declared().hasFailed = true;
             }

@@ -64,7 +64,7 @@ class SpringJoinedIT extends OnSharedServer {
             this::theListenersSqlIsKept, this::aLostListenersSqlIsReported, this::aCaughtFailureIsReported, this::aCaughtRefusalCostsNoRow,
             this::anEarlierRollbackDoesNotCount, this::aBoundConnectionIsNoTransaction, this::aFailureBeforeTheCommitStoresNothing,
             this::aCaughtFailureThatHasOnlyReadCostsNothing, this::aCaughtFailureThatHasWrittenIsReported,
-            this::aFailureWithoutSqlBeginsNoTransaction);
+            this::aFailureWithoutSqlBeginsNoTransaction, this::aLossInTheMethodsCallbackIsReported);
     }
 
     @SpringTest
@@ -197,6 +197,20 @@ class SpringJoinedIT extends OnSharedServer {
             insert("put off");
         })));
         assertStored(List.of("put off"), List.of("job"));
+    }
+
+    private void aLossInTheMethodsCallbackIsReported() {
+        assertNull(inListener(() -> inCallback(() -> push("kept"))));
+        assertWarnings(0, ProgramBooks.LOSS_REPORT);
+        Runnable failingSql = () -> context.getBean(JdbcTemplate.class).execute("select 1 / 0");
+        for (Runnable failure : List.of(this::transferAndFail, failingSql)) {
+            assertNull(inListener(() -> inCallback(() -> {
+                push("undone");
+                assertThrows(RuntimeException.class, failure::run);
+            })));
+        }
+        assertStored(List.of(), List.of("kept"));
+        assertWarnings(2, ProgramBooks.LOSS_REPORT);
     }
 
     private void anEarlierRollbackDoesNotCount() {

@@ -87,6 +87,21 @@ class SpringProgramsIT extends OnSharedServer {
         }
     }
 
+    /** Passes the log on, and notes each report of a loss in the books of the thread's program. */
+    private static final class LossReports extends PrintStream {
+        LossReports(OutputStream target) {
+            super(target, false, StandardCharsets.UTF_8);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) {
+            if (new String(bytes, offset, length, StandardCharsets.UTF_8).contains(ProgramBooks.LOSS_REPORT)) {
+                ProgramRun.LATEST.get().books.noteReportedLoss();
+            }
+            super.write(bytes, offset, length);
+        }
+    }
+
     private final TestDatabase database = TestDatabase.ofTestServer();
     private final TestQueue jobs = new TestQueue("retryLimit", 0);
     private final TestQueue jmsJobs = new TestQueue("retryLimit", 0, "ordered", false);
@@ -135,8 +150,8 @@ class SpringProgramsIT extends OnSharedServer {
         if (only == null) {
             // most programs log a failure
             client.setLevel(Level.OFF);
-            System.setOut(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
         }
+        System.setOut(new LossReports(only == null ? OutputStream.nullOutputStream() : console));
         try (ConfigurableApplicationContext context = application.with("spring.datasource.hikari.auto-commit", autoCommit)
                 .initializedBy(starting -> starting.getBeanFactory().addBeanPostProcessor(wrapping(wrapper)))
                 .start(Listeners.class)) {

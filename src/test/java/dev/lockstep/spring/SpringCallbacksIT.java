@@ -1,0 +1,127 @@
+package dev.lockstep.spring;
+
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.lockstep.testing.SqlSession;
+import dev.lockstep.testing.TestDatabase;
+import dev.lockstep.testing.TestQueue;
+import java.util.List;
+import java.util.stream.IntStream;
+import javax.sql.DataSource;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** The SQL and the pushes of {@code afterCommit} callbacks commit together. If they cannot, the log says so. */
+class SpringCallbacksIT extends OnSharedServer {
+    @AutoConfigurationPackage(basePackageClasses = Row.class)
+    static class Entities {
+    }
+
+    private ConfigurableApplicationContext context;
+    private LockstepTemplate lockstep;
+    private JdbcTemplate jdbc;
+    private TransactionTemplate transactions;
+    private TestQueue queue;
+
+    @SpringTest
+    void withJdbc() {
+        run(new Application(), this::checkFailures);
+    }
+
+    @SpringTest
+    void withAManagerThatIsNoBean() {
+        run(new Application(), () -> {
+            transactions = new TransactionTemplate(new JdbcTransactionManager(context.getBean(DataSource.class)));
+            checkFailures();
+        });
+    }
+
+    @SpringTest
+    void withJpaWithoutAutocommit() {
+        run(new Application().withJpa().with("spring.datasource.hikari.auto-commit", false), this::checkFailures);
+    }
+
+    @SpringTest
+    void aFailureInAnotherManagersTransactionIsReported() {
+        run(new Application(), () -> {
+            JdbcTransactionManager reports = new JdbcTransactionManager(TestDatabase.ofTestServer().dataSource());
+            context.getBeanFactory().initializeBean(reports, "reports");
+            assertStored(List.of(), 1, () -> write("first"), () -> new TransactionTemplate(reports).executeWithoutResult(other -> {
+                write("second");
+                transactions.executeWithoutResult(TransactionStatus::setRollbackOnly);
+                other.setRollbackOnly();
+            }));
+        });
+    }
+
+    /** With autosave, a rejected statement leaves the transaction usable. */
+    @SpringTest
+    void noPartOfARejectedListIsStored() {
+        run(new Application().with("spring.datasource.hikari.data-source-properties.autosave", "always"),
+            () -> assertStored(List.of("first", "last"), 0, () -> write("first"), this::pushRejectedList, () -> write("last")));
+    }
+
+    private void run(Application application, Runnable check) {
+        Row.createTable();
+        try (ConfigurableApplicationContext started = application.start(Entities.class)) {
+            context = started;
+            lockstep = context.getBean(LockstepTemplate.class);
+            jdbc = context.getBean(JdbcTemplate.class);
+            transactions = context.getBean(TransactionTemplate.class);
+            check.run();
+        }
+    }
+
+    private void checkFailures() {
+        Runnable failingSql = () -> assertThrows(DataAccessException.class, () -> jdbc.execute("select 1 / 0"));
+        Runnable rejectedPush = () -> assertThrows(DataAccessException.class, () -> lockstep.push("no-such-queue", 1));
+        assertAll(
+            () -> assertStored(List.of("first", "last"), 0, () -> write("first"), () -> write("last")),
+            () -> assertStored(List.of("a", "b", "c"), 0, () -> write("a", "b", "c")),
+            () -> assertStored(List.of(), 1, () -> write("first"), rejectedPush),
+            () -> assertStored(List.of(), 1, () -> write("first"), this::pushRejectedList),
+            () -> assertStored(List.of(), 1, () -> write("first"), failingSql),
+            () -> assertStored(List.of(), 0, rejectedPush),
+            () -> assertStored(List.of(), 0, failingSql));
+    }
+
+    private void write(String... names) {
+        lockstep.pushAll(queue.name(), List.of(names));
+        List.of(names).forEach(name -> jdbc.update("insert into spring_row (name) values (?)", name));
+    }
+
+    private void pushRejectedList() {
+        List<String> payloads = IntStream.rangeClosed(0, 2000).mapToObj(n -> n < 2000 ? "small" : "x".repeat(2 << 20)).toList();
+        assertThrows(DataAccessException.class, () -> lockstep.pushAll(queue.name(), payloads));
+    }
+
+    private void assertStored(List<String> names, int reports, Runnable... callbacks) {
+        Row.createTable();
+        queue = new TestQueue();
+        try (Output log = new Output()) {
+            transactions.executeWithoutResult(status -> List.of(callbacks).forEach(SpringCallbacksIT::afterCommit));
+            SqlSession.awaitMoved(TestDatabase.ofTestServer(), queue.name());
+            assertEquals(names.size(), queue.total());
+            assertEquals(List.of(names, names), List.of(Row.names(), queue.drain("g")));
+            assertEquals(reports, log.linesWith(ProgramBooks.LOSS_REPORT).stream().filter(line -> line.contains("ERROR")).count());
+        }
+    }
+
+    private static void afterCommit(Runnable action) {
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCommit() {
+                action.run();
+            }
+        });
+    }
+}
