@@ -3,8 +3,10 @@ package dev.lockstep.spring;
 import dev.lockstep.internal.OpenConnectionRepository;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -44,6 +46,7 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
     private final ConnectionHolder holder;
     private final boolean isAfterEarlierPush;
     private final Set<TransactionSynchronization> synchronizations = new LinkedHashSet<>();
+    private final Set<AtomicBoolean> sessionRollbacks = new HashSet<>();
     private InitialState initialState = InitialState.UNUSED;
     private boolean hasAutocommitted;
     private boolean hasPushed;
@@ -136,6 +139,11 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
         synchronizations.add(synchronization);
     }
 
+    /** Undoes the work of {@code afterCommit} callbacks if this flag of a JMS session is set at their end. */
+    void undoIf(AtomicBoolean isUndone) {
+        sessionRollbacks.add(isUndone);
+    }
+
     @Override
     public int getOrder() {
         return HIGHEST_PRECEDENCE;
@@ -188,6 +196,9 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
             return;
         }
         boolean isInCallback = !isCompleting && status != STATUS_ROLLED_BACK;
+        if (isInCallback && sessionRollbacks.stream().anyMatch(AtomicBoolean::get)) {
+            noteFailure();
+        }
         if (isInCallback && hasPushed && (isRollbackOnly || ConnectionState.isAborted(holder.getConnection()))) {
             LatePushes.reportLoss();
         }

@@ -1,6 +1,11 @@
 package dev.lockstep.spring;
 
+import dev.lockstep.internal.OpenConnectionRepository;
 import java.sql.Connection;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -15,18 +20,36 @@ final class LatePushes implements TransactionSynchronization {
     private static final Log LOG = LogFactory.getLog(LatePushes.class);
 
     private final DataSource database;
+    private final Set<AtomicBoolean> sessionRollbacks = new HashSet<>();
     private boolean wasInTime;
+    private boolean wasUndone;
 
     private LatePushes(DataSource database) {
         this.database = database;
     }
 
     /** Called after each push in a {@link PushContext.Untracked} transaction. Only missing callbacks show that it came too late. */
-    static void watch(DataSource database) {
-        if (!ThreadTransactions.isCurrentTracked() && TransactionSynchronizationManager.getSynchronizations().stream()
-                .noneMatch(one -> one instanceof LatePushes known && !known.wasInTime)) {
-            TransactionSynchronizationManager.registerSynchronization(new LatePushes(database));
+    static Optional<LatePushes> watch(DataSource database) {
+        if (ThreadTransactions.isCurrentTracked()) {
+            return Optional.empty();
         }
+        for (TransactionSynchronization one : TransactionSynchronizationManager.getSynchronizations()) {
+            if (one instanceof LatePushes known && !known.wasInTime) {
+                return Optional.of(known);
+            }
+        }
+        LatePushes late = new LatePushes(database);
+        TransactionSynchronizationManager.registerSynchronization(late);
+        return Optional.of(late);
+    }
+
+    /** Undoes the work of the callbacks if this flag of a JMS session is set at their end. */
+    void undoIf(AtomicBoolean isUndone) {
+        sessionRollbacks.add(isUndone);
+    }
+
+    boolean wasUndone() {
+        return wasUndone;
     }
 
     static void commit(DataSource database) {
@@ -68,8 +91,22 @@ final class LatePushes implements TransactionSynchronization {
     @Override
     public void afterCompletion(int status) {
         if (!wasInTime && status == STATUS_COMMITTED) {
+            if (sessionRollbacks.stream().anyMatch(AtomicBoolean::get)) {
+                undo();
+            }
             commit(database);
             warnOfLostEntities(database);
         }
+    }
+
+    private void undo() {
+        new JdbcTemplate(database).execute((Connection connection) -> {
+            if (!ConnectionState.isIdle(connection) && OpenConnectionRepository.hasUnfinishedWork(connection)) {
+                connection.rollback();
+                wasUndone = true;
+                reportLoss();
+            }
+            return null;
+        });
     }
 }

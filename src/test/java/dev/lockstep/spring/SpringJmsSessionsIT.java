@@ -1,6 +1,7 @@
 package dev.lockstep.spring;
 
 import static dev.lockstep.spring.Application.assertSays;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -30,7 +31,9 @@ import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -382,8 +385,12 @@ class SpringJmsSessionsIT extends OnSharedServer {
 
     @SpringTest
     void aRollbackOrARecoveryStopsTheCommitWithJpa() throws Exception {
-        run(new Application().withJms().withJpa().initializedBy(starting -> AutoConfigurationPackages.register(
-            (BeanDefinitionRegistry) starting.getBeanFactory(), Row.class.getPackageName())), none -> assertSessionsStopCommits());
+        run(withJpa(), none -> assertSessionsStopCommits());
+    }
+
+    private static Application withJpa() {
+        return new Application().withJms().withJpa().initializedBy(starting -> AutoConfigurationPackages.register(
+            (BeanDefinitionRegistry) starting.getBeanFactory(), Row.class.getPackageName()));
     }
 
     private void assertSessionsStopCommits() throws JMSException {
@@ -395,6 +402,7 @@ class SpringJmsSessionsIT extends OnSharedServer {
         };
         assertSays("was rolled back or recovered", assertThrows(IllegalStateException.class, () -> commit(undoneSend)));
         assertThrows(RuntimeException.class, () -> commit(status -> beforeCommit(undoneSend)));
+        assertThrows(IllegalStateException.class, () -> commit(status -> beforeCompletion(undoneSend)));
         assertThrows(IllegalStateException.class, () -> commit(outer -> {
             in(onOtherDataSource(true), status -> send(transacted, "undone"));
             transacted.rollback();
@@ -445,6 +453,84 @@ class SpringJmsSessionsIT extends OnSharedServer {
         });
     }
 
+    @SpringTest
+    void theCallbackOfAJoinedMethodObeysItsSessionsWithJdbc() throws Exception {
+        run(none -> assertCallbacksObeySessions(this::inCallbackOfJoinedMethod));
+    }
+
+    @SpringTest
+    void theCallbackOfAJoinedMethodObeysItsSessionsWithJpa() throws Exception {
+        run(withJpa().with("spring.datasource.hikari.auto-commit", false),
+            none -> assertCallbacksObeySessions(this::inCallbackOfJoinedMethod));
+    }
+
+    @SpringTest
+    void theCallbackOfAManagerThatIsNoBeanObeysItsSessions() throws Exception {
+        run(none -> {
+            TransactionTemplate own = new TransactionTemplate(new JdbcTransactionManager(context.getBean(DataSource.class)));
+            assertCallbacksObeySessions(work -> in(own, status -> afterCommit(work)));
+        });
+    }
+
+    private void assertCallbacksObeySessions(Consumer<Work> inCallback) throws JMSException {
+        Session transacted = connection.createSession(Session.SESSION_TRANSACTED);
+        try (Output log = new Output()) {
+            inCallback.accept(none -> {
+                insert("undone");
+                send(transacted, "undone");
+                transacted.rollback();
+            });
+            assertEquals(List.of(List.of(), List.of()), List.of(Row.names(), drain()));
+            assertEquals(1, log.linesWith(ProgramBooks.LOSS_REPORT).size());
+
+            inCallback.accept(none -> {
+                insert("kept");
+                send(transacted, "kept");
+                transacted.commit();
+                transacted.rollback();
+            });
+            assertEquals(List.of(List.of("kept"), List.of("kept")), List.of(Row.names(), drain()));
+            assertEquals(1, log.linesWith(ProgramBooks.LOSS_REPORT).size());
+        }
+        jms.setReceiveTimeout(10_000);
+        for (int mode : List.of(Session.AUTO_ACKNOWLEDGE, Session.CLIENT_ACKNOWLEDGE)) {
+            jms.convertAndSend(queue, "job");
+            try (Session session = connection.createSession(mode)) {
+                inCallback.accept(none -> {
+                    insert("recovered " + session.createConsumer(session.createQueue(queue)).receive(10_000).getBody(String.class));
+                    session.recover();
+                });
+            }
+            assertEquals("job", jms.receiveAndConvert(queue));
+            assertEquals(List.of("kept"), Row.names());
+        }
+    }
+
+    @SpringTest
+    void aFailedSendInTheCallbackOfAJoinedMethodLeavesTheOthers() throws Exception {
+        run(none -> {
+            inCallbackOfJoinedMethod(callback -> {
+                insert("first");
+                jms.convertAndSend(queue, "first");
+                assertThrows(JmsException.class, () -> jms.convertAndSend(queue, new byte[790_000]));
+            });
+            assertEquals(List.of(List.of("first"), List.of("first")), List.of(Row.names(), drain()));
+        });
+    }
+
+    private void inCallbackOfJoinedMethod(Work work) {
+        commit(finished -> afterCompletion(() -> commit(method -> afterCommit(work))));
+    }
+
+    private static void afterCommit(Work work) {
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCommit() {
+                assertDoesNotThrow(() -> work.run(null));
+            }
+        });
+    }
+
     private static void afterCompletion(Runnable listener) {
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             @Override
@@ -458,6 +544,15 @@ class SpringJmsSessionsIT extends OnSharedServer {
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             @Override
             public void beforeCommit(boolean readOnly) {
+                commit(work);
+            }
+        });
+    }
+
+    private void beforeCompletion(Work work) {
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void beforeCompletion() {
                 commit(work);
             }
         });
