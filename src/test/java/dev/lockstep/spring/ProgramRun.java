@@ -307,6 +307,9 @@ final class ProgramRun {
             if (method.setsRollbackOnly()) {
                 status.setRollbackOnly();
                 fail();
+            } else if (method.hasOtherManager() && declares() && status.isGlobalRollbackOnly()) {
+                // Spring rolls this method back, and throws only at the end of the transaction that it has joined
+                fail();
             }
             hasReturned = true;
         }
