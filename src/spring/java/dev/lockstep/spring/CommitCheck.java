@@ -120,6 +120,9 @@ final class CommitCheck implements TransactionSynchronization {
 
     /** Spring ignores exceptions in this phase, but fails a commit that is marked as rollback-only. A rollback gets here too. */
     void checkAfterCallbacks() {
+        if (SessionVeto.raised().findAny().isPresent()) {
+            setRollbackOnly();
+        }
         JpaSession jpa = JpaSession.on(database);
         if (readIsAborted()) {
             if (isCommitting && !isRollbackOnly()) {

@@ -1,7 +1,7 @@
 package dev.lockstep.spring;
 
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -11,11 +11,11 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * of these for each session.
  */
 @NullMarked
-record SessionVeto(AtomicBoolean isUndone, Optional<CommitCheck> check) implements TransactionSynchronization {
-    /** Checks all sessions of the current transaction, including those that were first used in its last callbacks. */
-    static void checkAll() {
-        TransactionSynchronizationManager.getSynchronizations().stream()
-            .filter(SessionVeto.class::isInstance).forEach(veto -> veto.beforeCommit(false));
+record SessionVeto(AtomicBoolean isUndone) implements TransactionSynchronization {
+    /** The vetoes of the current transaction's undone sessions, including those that were first used in its last callbacks. */
+    static Stream<SessionVeto> raised() {
+        return TransactionSynchronizationManager.getSynchronizations().stream()
+            .filter(SessionVeto.class::isInstance).map(SessionVeto.class::cast).filter(veto -> veto.isUndone.get());
     }
 
     /** No {@code TransactionException}: after one of those, Spring does not roll back. */
@@ -24,14 +24,6 @@ record SessionVeto(AtomicBoolean isUndone, Optional<CommitCheck> check) implemen
         if (isUndone.get()) {
             throw new IllegalStateException("the transaction cannot commit: a JMS session in it was rolled back or recovered,"
                 + " or a send has failed");
-        }
-    }
-
-    /** For a session that was used in a {@code beforeCommit} callback. Spring ignores exceptions in this phase. */
-    @Override
-    public void beforeCompletion() {
-        if (isUndone.get()) {
-            check.ifPresent(CommitCheck::setRollbackOnly);
         }
     }
 }

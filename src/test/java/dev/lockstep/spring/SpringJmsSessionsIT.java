@@ -393,6 +393,26 @@ class SpringJmsSessionsIT extends OnSharedServer {
             (BeanDefinitionRegistry) starting.getBeanFactory(), Row.class.getPackageName()));
     }
 
+    @SpringTest
+    void aRollbackInACallbackStopsTheCommitOfAManagerThatIsNoBean() throws Exception {
+        run(none -> {
+            TransactionTemplate own = new TransactionTemplate(new JdbcTransactionManager(context.getBean(DataSource.class)));
+            Session transacted = connection.createSession(Session.SESSION_TRANSACTED);
+            Work undoneSend = status -> {
+                insert("undone");
+                send(transacted, "undone");
+                transacted.rollback();
+            };
+            assertThrows(UnexpectedRollbackException.class, () -> in(own, status -> beforeCommit(undoneSend)));
+            assertEquals(List.of(List.of(), List.of()), List.of(Row.names(), drain()));
+            assertThrows(UnexpectedRollbackException.class, () -> in(own, status -> {
+                jms.convertAndSend(queue, "earlier");
+                beforeCompletion(undoneSend);
+            }));
+            assertEquals(List.of(List.of(), List.of()), List.of(Row.names(), drain()));
+        });
+    }
+
     private void assertSessionsStopCommits() throws JMSException {
         Session transacted = connection.createSession(Session.SESSION_TRANSACTED);
         Work undoneSend = status -> {
