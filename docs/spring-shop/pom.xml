@@ -7,7 +7,7 @@
   <version>1</version>
 
   <properties>
-    <version.lockstep>1.9.0</version.lockstep>
+    <version.lockstep>2.0.0</version.lockstep>
   </properties>
 
   <dependencies>
