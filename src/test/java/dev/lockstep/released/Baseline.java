@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** A file of {@code src/test/resources/released}: what releases have offered, one thing in each line. */
+/** A file of {@code src/test/resources/released}: what the latest release offers, one thing in each line. */
 public record Baseline(String name) {
     List<String> lines() throws IOException {
         return Files.readAllLines(Path.of("src/test/resources/released", name));
@@ -19,7 +19,7 @@ public record Baseline(String name) {
 
     /** Fails if something released is not offered. Writes the offer to {@code target/released}, as the baseline of the next release. */
     public void assertKeptBy(Collection<String> offer) throws IOException {
-        assertKeptBy(offer, "Released and gone. Deprecate instead of removing");
+        assertKeptBy(offer, "Released and gone. If users gain by that, write the upgrade step, and delete these lines of " + name);
     }
 
     void assertKeptBy(Collection<String> offer, String advice) throws IOException {

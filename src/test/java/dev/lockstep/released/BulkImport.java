@@ -15,7 +15,6 @@ import java.util.stream.IntStream;
 /** An import of jobs with a low priority, which grows and is worked on in each stage of an upgrade. */
 final class BulkImport {
     private static final String QUEUE = "bulk-import";
-    /** More than one pop copies in data format 9. */
     private static final int JOBS_OF_A_STAGE = 6000;
 
     private final TestDatabase database;

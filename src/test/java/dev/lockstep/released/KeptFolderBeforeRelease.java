@@ -35,15 +35,15 @@ class KeptFolderBeforeRelease {
 
     @Test
     void persistentTimersOutlastAnUpgradeAndARestart() throws Throwable {
-        Path old = Release.latest().buildServer();
+        Path old = Release.LATEST.buildServer();
         Path todays = image("new", Path.of(System.getProperty("test.war")).getParent());
 
         run(image("old", old), () -> {
-            assertEquals(Release.latest().toString(), version());
+            assertEquals(Release.LATEST.toString(), version());
             assertEquals(204, http.post("/reminders/timers", "").status());
         });
         run(todays, () -> {
-            assertNotEquals(Release.latest().toString(), version());
+            assertNotEquals(Release.LATEST.toString(), version());
             assertEquals("1", http.get("/reminders/timers").text());
             assertEquals(204, http.post("/reminders/timers", "").status());
         });
