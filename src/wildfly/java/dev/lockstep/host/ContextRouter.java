@@ -4,7 +4,7 @@ import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
 import org.jspecify.annotations.NullMarked;
 
-/** Does nothing. Existing configurations name it as the filter {@code lockstep-contexts}, whose work {@link RequestDecoder} now does. */
+/** Does nothing. Releases up to 1.9.0 wrote it into {@code standalone.xml} as the filter {@code lockstep-contexts}. */
 @NullMarked
 public final class ContextRouter implements HttpHandler {
     private final HttpHandler next;

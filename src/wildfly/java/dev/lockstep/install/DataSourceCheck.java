@@ -81,8 +81,7 @@ final class DataSourceCheck {
     }
 
     private static boolean isLocksteps(String name) {
-        return name.equals(Jndi.DATA_SOURCE) || name.equals("java:global/jdbc/lockstep")
-            || name.equals("java:jboss/datasources/LockstepDS");
+        return name.equals(Jndi.DATA_SOURCE) || name.equals("java:global/jdbc/lockstep");
     }
 
     private Finding ofUse(Application user, String name) {

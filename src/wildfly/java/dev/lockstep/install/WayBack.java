@@ -84,7 +84,7 @@ record WayBack(Path file) {
         }
     }
 
-    /** For a server that jms-default.cli has switched. The factories get the names that stand for their counterparts. */
+    /** For a switch without a record. The factories get the names that stand for their counterparts. */
     private static List<ModelNode> usual(Survey survey) {
         List<ModelNode> changes = new ArrayList<>();
         List<Model> aliases = survey.bindings().stream()
