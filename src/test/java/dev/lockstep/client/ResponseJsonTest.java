@@ -36,6 +36,18 @@ class ResponseJsonTest {
         }
     }
 
+    /** The parser reads a long text in parts of 4,000 characters. */
+    @Test
+    void keepsPayloadsAtEveryPlaceOfALongResponse() {
+        for (String payload : PAYLOADS) {
+            for (int shift = 35_900; shift < 36_010; shift++) {
+                JsonNode read = ResponseJson.read("{\"id\":\"%s\",\"data\":%s,\"value\": %2$s}".formatted("x".repeat(shift), payload));
+
+                assertEquals(List.of(payload, payload), List.of(read.get("data").textValue(), read.get("value").textValue()));
+            }
+        }
+    }
+
     @Test
     void readsAllElseAsJacksonDoes() throws Exception {
         Random random = new Random(1);
