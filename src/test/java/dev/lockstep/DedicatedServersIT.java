@@ -11,6 +11,7 @@ import org.junit.platform.suite.api.Suite;
 @SelectClasses(names = {
     "dev.lockstep.platform.security.SecurityIT",
     "dev.lockstep.model.FaultyModelIT",
+    "dev.lockstep.model.MissingIndexIT",
     "dev.lockstep.observe.MonitoringIT",
     "dev.lockstep.operations.StorageIT",
     "dev.lockstep.progress.ProgressIT",

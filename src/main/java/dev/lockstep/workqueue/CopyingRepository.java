@@ -14,7 +14,7 @@ import java.util.LongSummaryStatistics;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Keeps a cursor in data format 9 until {@link MarkSupport} is ready. A pop then copies the messages with a priority into
+ * Keeps a cursor without marks until {@link MarkSupport} is ready. A pop then copies the messages with a priority into
  * {@code open_message}. {@code scanned} says how far that has come, and {@code ahead} counts the copies after {@code committed}.
  */
 @NullMarked

@@ -55,7 +55,7 @@ public final class SeparateMigration {
         EarlierFormats earlier = new EarlierFormats(database, cell, cells.indexOf(cell) == 0, uptime);
         new SchemaMigration(database, cell, address).run(limit, earlier::prepare);
         earlier.unopened().ifPresent(old -> new UnopenedData().found(old, cell.name()));
-        if (before.version() > 0 && !before.pending().isEmpty()) {
+        if (before.version() >= EarlierNodes.FIRST_SHARED_SCRIPT && !before.pending().isEmpty()) {
             output.accept("Nodes of the old release keep serving the cell " + cell.name() + ", but cannot restart. Replace them promptly.");
         }
         List<MigrationScript> scripts = stateOf(cell).applied();
