@@ -1,7 +1,6 @@
 package dev.lockstep.worker;
 
 import dev.lockstep.internal.CallState;
-import dev.lockstep.platform.error.HandlerLog;
 import dev.lockstep.worker.spi.Message;
 import dev.lockstep.worker.spi.WorkerEvent.Kind;
 import java.time.Duration;

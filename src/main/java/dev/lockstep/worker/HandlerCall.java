@@ -6,7 +6,6 @@ import dev.lockstep.internal.CallState;
 import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.error.CallLog;
-import dev.lockstep.platform.error.HandlerLog;
 import dev.lockstep.platform.error.LogText;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.trace.TraceContext;

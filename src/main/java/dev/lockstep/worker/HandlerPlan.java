@@ -1,7 +1,6 @@
 package dev.lockstep.worker;
 
 import dev.lockstep.filter.WhereParser;
-import dev.lockstep.hold.PoolRule;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.error.Refusal;

@@ -2,7 +2,6 @@ package dev.lockstep.worker;
 
 import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.internal.CallState;
-import dev.lockstep.platform.error.HandlerLog;
 import dev.lockstep.worker.UncountedFailures.LateFailures;
 import java.util.List;
 import java.util.function.BooleanSupplier;

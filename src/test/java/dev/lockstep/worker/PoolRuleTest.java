@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.lockstep.hold.PoolRule;
-import dev.lockstep.hold.SharingNotice;
 import dev.lockstep.worker.spi.Mode;
 import java.time.Duration;
 import java.util.Collections;

@@ -1,4 +1,4 @@
-package dev.lockstep.hold;
+package dev.lockstep.worker;
 
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -10,11 +10,11 @@ import org.jspecify.annotations.NullMarked;
  * @param sharing the concurrency of each such bean
  */
 @NullMarked
-public record PoolRule(int reserved, List<Integer> sharing, int poolMax) {
+record PoolRule(int reserved, List<Integer> sharing, int poolMax) {
     private static final int LEAST_TURNS = 4;
 
     /** The beans count together as one handler of this concurrency. */
-    public int leastTurns() {
+    int leastTurns() {
         return Math.min(LEAST_TURNS, sharingSlots());
     }
 
@@ -23,12 +23,12 @@ public record PoolRule(int reserved, List<Integer> sharing, int poolMax) {
         return reserved + sharingSlots();
     }
 
-    public boolean needsTurns() {
+    boolean needsTurns() {
         return turns() < sharingSlots();
     }
 
     /** How many messages the beans handle at once. If they do not all fit, a quarter of the pool stays free for other calls. */
-    public int turns() {
+    int turns() {
         return fullPool() <= poolMax ? sharingSlots() : Math.max(leastTurns(), poolMax - reserved - poolMax / 4);
     }
 

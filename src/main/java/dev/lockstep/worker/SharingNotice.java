@@ -1,4 +1,4 @@
-package dev.lockstep.hold;
+package dev.lockstep.worker;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -10,25 +10,25 @@ import org.jspecify.annotations.NullMarked;
  * pool that it has named would no longer do.
  */
 @NullMarked
-public final class SharingNotice {
-    public static final Duration SETTLING = Duration.ofSeconds(3);
+final class SharingNotice {
+    static final Duration SETTLING = Duration.ofSeconds(3);
 
     private final LongSupplier nanoTime;
     private Optional<PoolRule> unreported = Optional.empty();
     private long changedAt;
     private int namedPool;
 
-    public SharingNotice(LongSupplier nanoTime) {
+    SharingNotice(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }
 
-    public synchronized void follow(PoolRule rule) {
+    synchronized void follow(PoolRule rule) {
         unreported = Optional.of(rule).filter(now -> now.needsTurns() && now.fullPool() > namedPool);
         changedAt = nanoTime.getAsLong();
     }
 
     /** Returns each text once. */
-    public synchronized Optional<String> due() {
+    synchronized Optional<String> due() {
         if (unreported.isEmpty() || nanoTime.getAsLong() - changedAt < SETTLING.toNanos()) {
             return Optional.empty();
         }

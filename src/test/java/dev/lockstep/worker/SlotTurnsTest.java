@@ -1,4 +1,4 @@
-package dev.lockstep.hold;
+package dev.lockstep.worker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,5 +1,6 @@
-package dev.lockstep.platform.error;
+package dev.lockstep.worker;
 
+import dev.lockstep.platform.error.CallLog;
 import java.lang.System.Logger.Level;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -7,26 +8,26 @@ import org.jspecify.annotations.NullMarked;
 
 /** The log of one handler's calls. Its errors are the dead letters, which have their own limit so that retries cannot crowd them out. */
 @NullMarked
-public final class HandlerLog {
+final class HandlerLog {
     private final CallLog deadLetters;
     private final CallLog others;
 
-    public HandlerLog(System.Logger log, LongSupplier nanoTime) {
+    HandlerLog(System.Logger log, LongSupplier nanoTime) {
         deadLetters = new CallLog(log, nanoTime);
         others = new CallLog(log, nanoTime);
     }
 
-    public CallLog of(Level level) {
+    CallLog of(Level level) {
         return level == Level.ERROR ? deadLetters : others;
     }
 
     /** Tells how many lines were left out, once their second is over. */
-    public void catchUp(String handler) {
+    void catchUp(String handler) {
         writeLeftOut(handler, CallLog::isQuiet);
     }
 
     /** The same at once, for a handler that has stopped. */
-    public void finish(String handler) {
+    void finish(String handler) {
         writeLeftOut(handler, any -> true);
     }
 

@@ -1,4 +1,4 @@
-package dev.lockstep.hold;
+package dev.lockstep.worker;
 
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -9,8 +9,8 @@ import org.jspecify.annotations.NullMarked;
 
 /** Limits how many slots work at once. Turns go in the order of asking, and no thread waits for one. */
 @NullMarked
-public final class SlotTurns {
-    public static final int UNLIMITED = Integer.MAX_VALUE;
+final class SlotTurns {
+    static final int UNLIMITED = Integer.MAX_VALUE;
 
     private final Set<Turn> waiting = new LinkedHashSet<>();
     private int limit = UNLIMITED;
@@ -19,12 +19,12 @@ public final class SlotTurns {
     private volatile boolean isCrowded;
 
     /** Running turns go on, also beyond a lower limit. */
-    public void setLimit(int most) {
+    void setLimit(int most) {
         change(() -> limit = most);
     }
 
     /** @param begin runs once, on the thread that makes room for the turn. It must be short, and must not throw */
-    public Turn newTurn(Runnable begin) {
+    Turn newTurn(Runnable begin) {
         return new Turn(begin);
     }
 
@@ -43,7 +43,7 @@ public final class SlotTurns {
     }
 
     /** One turn of a slot. Its holder must end it. */
-    public final class Turn {
+    final class Turn {
         private final Runnable begin;
         private volatile boolean isTaken;
 
@@ -52,12 +52,12 @@ public final class SlotTurns {
         }
 
         /** Joins the line. The turn may begin before this returns. */
-        public void ask() {
+        void ask() {
             change(() -> waiting.add(this));
         }
 
         /** Begins a waiting turn at once, beyond the limit. It is for a slot that only has to stop. */
-        public void skipLine() {
+        void skipLine() {
             synchronized (SlotTurns.this) {
                 if (!waiting.remove(this)) {
                     return;
@@ -73,12 +73,12 @@ public final class SlotTurns {
         }
 
         /** Whether its slot would get the next turn at once, and so need not end this one after a message. */
-        public boolean mayGoOn() {
+        boolean mayGoOn() {
             return isTaken && !isCrowded;
         }
 
         /** Does nothing unless the turn has begun and has not ended. */
-        public void end() {
+        void end() {
             change(() -> {
                 if (isTaken) {
                     isTaken = false;
