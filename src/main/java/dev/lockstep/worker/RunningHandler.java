@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** A worker, as its source and its mode see it. */
+/** A worker, as its slots, its source and its mode see it. */
 @NullMarked
 interface RunningHandler {
     HandlerPlan plan();
@@ -20,6 +20,12 @@ interface RunningHandler {
     PrefetchBuffer buffer();
 
     LateFailures lateFailures();
+
+    /** False once a stop is requested. */
+    boolean isStarted();
+
+    /** Whether the grace period of a stop has ended. */
+    boolean isAbandoned();
 
     /** Whether the next message may be taken. */
     boolean isWorking();
