@@ -4,13 +4,14 @@ import dev.lockstep.hold.HandlerQueue;
 import dev.lockstep.hold.HeldMessages;
 import dev.lockstep.hold.LeaseRenewals;
 import dev.lockstep.hold.LeaseService;
+import dev.lockstep.internal.payara.ObserverFlush;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.deployment.ApplicationStart;
 import dev.lockstep.platform.deployment.StartPhase;
-import dev.lockstep.platform.deployment.PayaraSessionRepository;
+import dev.lockstep.platform.deployment.PayaraSessions;
 import dev.lockstep.platform.metrics.ConnectionPool;
 import dev.lockstep.pop.ReleaseRetries;
 import dev.lockstep.pull.Pulls;
@@ -116,6 +117,7 @@ public class WorkerRuntime extends HandlerHost {
         if (Cell.current().isFirst()) {
             abandonedSchedules.follow(() -> all().stream().filter(worker -> worker.isStarted() && worker.hasApplicationStarted())
                 .map(Worker::plan).map(plan -> new AbandonedScheduleWarning.Reader(plan.name(), plan.queue(), plan.group())).toList());
+            ObserverFlush.install(PayaraSessions::flush);
             open();
         }
     }
@@ -128,6 +130,7 @@ public class WorkerRuntime extends HandlerHost {
         waiting.clear();
         stop(all());
         close();
+        ObserverFlush.uninstall();
         scheduling.releaseAll();
         synchronized (this) {
             deployed.clear();
@@ -255,11 +258,6 @@ public class WorkerRuntime extends HandlerHost {
     private static void logStart(List<Worker> workers) {
         workers.stream().filter(worker -> worker.isStarted() && worker.hasApplicationStarted()).map(Worker::plan).forEach(plan ->
             LOG.log(System.Logger.Level.INFO, "The handler {0} handles messages of the queue {1}", plan.name(), plan.queue()));
-    }
-
-    @Override
-    protected void flushOnPayara(ClassLoader application) {
-        PayaraSessionRepository.flush(application);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.lockstep.worker.spi;
 
 import dev.lockstep.internal.NoObservers;
+import dev.lockstep.internal.payara.PayaraInvocation;
 import jakarta.enterprise.concurrent.ContextService;
 import jakarta.enterprise.concurrent.ManagedTask;
 import jakarta.enterprise.context.ApplicationScoped;

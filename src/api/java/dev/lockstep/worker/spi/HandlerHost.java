@@ -5,7 +5,6 @@ import dev.lockstep.worker.spi.ApplicationFaults.Kind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Connects the deployments that have handlers with Lockstep's own, in whatever order they start. Only Lockstep's runtime and
@@ -22,10 +21,6 @@ public abstract class HandlerHost implements Workers {
 
     /** Stops a deployment's handlers and removes them. */
     protected abstract void undeploy(HandlerDeployment deployment);
-
-    /** Writes the changes that an application's observer has made during the commit. */
-    protected void flushOnPayara(ClassLoader application) {
-    }
 
     /**
      * Lockstep's runtime has started. Registers the deployments that started before it. If one is refused, its handlers do not run, and
@@ -124,12 +119,11 @@ public abstract class HandlerHost implements Workers {
     }
 
     static Workers workers() {
-        return running().orElseThrow(() -> new IllegalStateException("Lockstep is not running"));
-    }
-
-    static Optional<HandlerHost> running() {
         synchronized (DEPLOYED) {
-            return Optional.ofNullable(open);
+            if (open == null) {
+                throw new IllegalStateException("Lockstep is not running");
+            }
+            return open;
         }
     }
 }

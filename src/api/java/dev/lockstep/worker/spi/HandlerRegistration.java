@@ -1,6 +1,7 @@
 package dev.lockstep.worker.spi;
 
 import dev.lockstep.internal.NoObservers;
+import dev.lockstep.internal.payara.PayaraInvocation;
 import dev.lockstep.queues.Head;
 import java.lang.annotation.Annotation;
 import java.lang.invoke.MethodType;

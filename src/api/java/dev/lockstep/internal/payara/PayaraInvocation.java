@@ -1,9 +1,9 @@
-package dev.lockstep.worker.spi;
+package dev.lockstep.internal.payara;
 
-import static dev.lockstep.worker.spi.PayaraApi.call;
-import static dev.lockstep.worker.spi.PayaraApi.implement;
+import static dev.lockstep.internal.payara.PayaraApi.call;
+import static dev.lockstep.internal.payara.PayaraApi.implement;
 
-import dev.lockstep.worker.spi.PayaraApi.Property;
+import dev.lockstep.internal.payara.PayaraApi.Property;
 import jakarta.transaction.InvalidTransactionException;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * thread's, and {@code UserTransaction.begin()} takes in the connections that it lists.
  */
 @NullMarked
-final class PayaraInvocation {
+public final class PayaraInvocation {
     private static final Optional<PayaraApi> API = PayaraApi.find();
 
     private final PayaraApi api;
@@ -54,7 +54,7 @@ final class PayaraInvocation {
     }
 
     /** Runs code that may end the thread's transaction, in a new invocation of the current component. */
-    static void runCall(Runnable code) {
+    public static void runCall(Runnable code) {
         runInNew(() -> {
             current().ifPresent(PayaraInvocation::followTransaction);
             code.run();

@@ -1,4 +1,4 @@
-package dev.lockstep.worker.spi;
+package dev.lockstep.internal.payara;
 
 import java.util.List;
 import java.util.Objects;
@@ -15,13 +15,13 @@ final class PayaraLoan {
     private final PayaraApi api;
     private final Object connection;
     private final List<Object> list;
-    private final Optional<PayaraHandleRepository> jdbc;
+    private final Optional<PayaraHandle> jdbc;
 
     private PayaraLoan(PayaraApi api, Object connection, List<Object> list) {
         this.api = api;
         this.connection = connection;
         this.list = list;
-        jdbc = PayaraCloseListener.install(api, connection).map(listener -> PayaraHandleRepository.of(listener, latestHandle()));
+        jdbc = PayaraCloseListener.install(api, connection).map(listener -> PayaraHandle.of(listener, latestHandle()));
     }
 
     /** @param list the open connections of the invocation that has just taken this one */
@@ -36,7 +36,7 @@ final class PayaraLoan {
 
     @SuppressWarnings("ReferenceEquality")
     boolean isOpenIn(List<Object> connections) {
-        return list == connections && jdbc.map(PayaraHandleRepository::isOpen).orElse(true);
+        return list == connections && jdbc.map(PayaraHandle::isOpen).orElse(true);
     }
 
     /** Returns what the application holds. Calls on a JDBC connection fail once the loan has ended. */

@@ -1,6 +1,6 @@
-package dev.lockstep.worker.spi;
+package dev.lockstep.internal.payara;
 
-import static dev.lockstep.worker.spi.PayaraApi.call;
+import static dev.lockstep.internal.payara.PayaraApi.call;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;

@@ -1,4 +1,4 @@
-package dev.lockstep.worker.spi;
+package dev.lockstep.internal.payara;
 
 import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;

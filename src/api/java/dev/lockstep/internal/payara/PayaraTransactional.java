@@ -1,6 +1,5 @@
-package dev.lockstep.worker.spi;
+package dev.lockstep.internal.payara;
 
-import dev.lockstep.step.Lockstep;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.TransactionPhase;
@@ -41,8 +40,7 @@ public class PayaraTransactional implements Extension {
     private static final int OF_SERVER = Interceptor.Priority.PLATFORM_BEFORE + 200;
     private static final List<Class<?>> INTERCEPTORS = List.of(Outside.class, Suspending.class, Inside.class);
     private static final String BEGINS = PayaraTransactional.class.getName() + ".begins";
-    private static final List<String> MESSAGING =
-        List.of(Lockstep.class.getName(), MessageHandler.class.getPackageName() + ".", "jakarta.jms.");
+    private static final List<String> MESSAGING = List.of("dev.lockstep.step.Lockstep", "dev.lockstep.worker.spi.", "jakarta.jms.");
 
     // the container may discover types in several threads
     private final Set<ClassLoader> loaders = ConcurrentHashMap.newKeySet();
@@ -108,7 +106,7 @@ public class PayaraTransactional implements Extension {
             observer.notify(fired);
         } finally {
             if (observer.getTransactionPhase() == TransactionPhase.BEFORE_COMPLETION) {
-                HandlerHost.running().ifPresent(host -> host.flushOnPayara(observer.getBeanClass().getClassLoader()));
+                ObserverFlush.run(observer.getBeanClass().getClassLoader());
             }
         }
     }

@@ -1,4 +1,4 @@
-package dev.lockstep.worker.spi;
+package dev.lockstep.internal.payara;
 
 import dev.lockstep.internal.OpenConnectionRepository;
 import jakarta.transaction.Status;

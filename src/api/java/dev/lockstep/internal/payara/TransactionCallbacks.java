@@ -1,4 +1,4 @@
-package dev.lockstep.worker.spi;
+package dev.lockstep.internal.payara;
 
 import jakarta.transaction.Synchronization;
 import org.jspecify.annotations.NullMarked;

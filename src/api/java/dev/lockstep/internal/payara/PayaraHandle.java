@@ -1,4 +1,4 @@
-package dev.lockstep.worker.spi;
+package dev.lockstep.internal.payara;
 
 import java.lang.reflect.InvocationTargetException;
 import java.sql.Connection;
@@ -11,9 +11,9 @@ import org.jspecify.annotations.NullMarked;
  * back to the pool.
  */
 @NullMarked
-record PayaraHandleRepository(PayaraCloseListener listener, Connection handle) {
-    static PayaraHandleRepository of(PayaraCloseListener listener, Object handle) {
-        return new PayaraHandleRepository(listener, (Connection) handle);
+record PayaraHandle(PayaraCloseListener listener, Connection handle) {
+    static PayaraHandle of(PayaraCloseListener listener, Object handle) {
+        return new PayaraHandle(listener, (Connection) handle);
     }
 
     /** Whether the application still has the connection, by this handle or by a later one. */

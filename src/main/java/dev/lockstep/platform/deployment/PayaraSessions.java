@@ -14,10 +14,10 @@ import org.jspecify.annotations.NullMarked;
 
 /** The Hibernate sessions that Payara has given an application in the current transaction. */
 @NullMarked
-public final class PayaraSessionRepository {
+public final class PayaraSessions {
     private static final List<String> GETTERS = List.of("getTxEntityManagerResource", "getExtendedEntityManagerResource");
 
-    private PayaraSessionRepository() {
+    private PayaraSessions() {
     }
 
     /**
