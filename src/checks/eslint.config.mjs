@@ -2,7 +2,7 @@ import {readFileSync} from 'node:fs';
 import js from '@eslint/js';
 import globals from 'globals';
 
-const exempt = readFileSync(new URL('exempt.properties', import.meta.url), 'utf8').match(/\*\*\/[^,\s]+\.m?js\b/g);
+const exempt = readFileSync(new URL('exempt.properties', import.meta.url), 'utf8').match(/\S+\.m?js\b/g);
 
 export default [
   {ignores: ['**/target/', '.lockstep-data/', ...exempt]},

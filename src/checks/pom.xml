@@ -32,7 +32,8 @@
                 <id>lint</id><phase>${checks.phase}</phase><goals><goal>check</goal></goals>
                 <configuration>
                   <configLocation>${project.basedir}/checkstyle.xml</configLocation>
-                  <sourceDirectories><directory>${top.directory}/src</directory><directory>${top.directory}/docs</directory></sourceDirectories>
+                  <sourceDirectories><directory>${top.directory}</directory></sourceDirectories>
+                  <includes>src/**/*.java,docs/**/*.java</includes>
                   <excludes>**/target/**,**/node_modules/**,${checks.exempt}</excludes>
                   <includeResources>false</includeResources>
                   <includeTestResources>false</includeTestResources>

@@ -3,6 +3,7 @@ package dev.lockstep.platform.database;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.testing.ExemptFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,9 +26,7 @@ class SqlTemplatesTest {
 
     @Test
     void noNewFileEscapesAPosition() throws IOException {
-        List<Path> exempt = Pattern.compile("\\*\\*/([^,\\s]+)").matcher(Files.readString(Path.of("src/checks/exempt.properties")))
-            .results().map(name -> Path.of(name.group(1))).toList();
-        List<Path> files = checkedFiles(Path.of("src"), exempt);
+        List<Path> files = checkedFiles(Path.of("src"), ExemptFiles.all());
 
         assertTrue(files.stream().anyMatch(file -> file.endsWith("WalkRepository.java")));
         assertEquals(List.of(), offendingLines(files), "Name the parts with Sql instead of formatting twice");
@@ -51,16 +50,16 @@ class SqlTemplatesTest {
 
     @Test
     void skipsOnlyExemptFiles() throws IOException {
-        Files.createFile(folder.resolve("OldRepository.java"));
+        Path old = Files.createFile(folder.resolve("OldRepository.java"));
         Path added = Files.createFile(folder.resolve("VeryOldRepository.java"));
 
-        assertEquals(List.of(added), checkedFiles(folder, List.of(Path.of("OldRepository.java"))));
+        assertEquals(List.of(added), checkedFiles(folder, List.of(old)));
     }
 
     private static List<Path> checkedFiles(Path root, List<Path> exempt) throws IOException {
         try (Stream<Path> all = Files.walk(root)) {
             return all.filter(file -> file.toString().endsWith(".java") && !isGenerated(root.relativize(file)))
-                .filter(file -> !file.endsWith(THIS_TEST) && exempt.stream().noneMatch(file::endsWith)).toList();
+                .filter(file -> !file.endsWith(THIS_TEST) && !exempt.contains(file)).toList();
         }
     }
 
