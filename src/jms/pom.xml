@@ -40,8 +40,14 @@
                 <filter>
                   <artifact>org.apache.artemis:*</artifact>
                   <excludes>
-                    <exclude>META-INF/MANIFEST.MF</exclude><exclude>META-INF/LICENSE*</exclude><exclude>META-INF/DEPENDENCIES</exclude>
+                    <exclude>META-INF/MANIFEST.MF</exclude><exclude>META-INF/DEPENDENCIES</exclude>
                     <exclude>META-INF/services/**</exclude><exclude>META-INF/versions/**</exclude>
+                    <!-- the same text as Lockstep's, which the jar has under this name -->
+                    <exclude>META-INF/LICENSE</exclude>
+                    <!-- Artemis's copies of the JSON API and Johnzon, which selectors do not need, with the files that describe them -->
+                    <exclude>org/apache/activemq/artemis/commons/shaded/**</exclude>
+                    <exclude>META-INF/LICENSE.md</exclude><exclude>META-INF/NOTICE.md</exclude>
+                    <exclude>META-INF/maven/jakarta.json/**</exclude><exclude>META-INF/maven/org.apache.johnzon/**</exclude>
                   </excludes>
                 </filter>
               </filters>
