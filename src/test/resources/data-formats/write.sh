@@ -70,6 +70,9 @@ fi
 if [ "$FORMAT" -ge 11 ]; then
   source "$(dirname "$0")/write-format-11.sh"
 fi
+if [ "$VERSION" = 1.9.0 ]; then
+  source "$(dirname "$0")/write-1.9.0.sh"
+fi
 post system/kv-timers '{"timersFire":false}'
 if [ "$FORMAT" -ge 5 ]; then
   purge_a_bundle >&2
