@@ -30,7 +30,7 @@ public class SpringMockedClient {
         try (ConfigurableApplicationContext app =
                 SpringApplication.run(SpringMockedClient.class, "--lockstep.listener.auto-startup=false")) {
             Mockito.verify(app.getBean(LockstepClient.class), Mockito.atLeastOnce())
-                .schedule(Mockito.eq("nightly"), Mockito.any(), Mockito.any());
+                .declareSchedule(Mockito.eq("nightly"), Mockito.any(), Mockito.any(), Mockito.any(), Mockito.any());
             System.out.println("= started, and the schedule is saved");
         }
     }
