@@ -39,7 +39,13 @@ public final class ForeignMappings {
      * @param properties their names in JSON, by their names in Java
      */
     public static void check(Class<?> bean, Map<String, String> properties) {
-        List<String> ignored = ignoredAnnotations(bean, properties);
+        check(bean, true, properties);
+    }
+
+    /** A transient property that is only read exposes nothing. */
+    static void check(Class<?> bean, boolean isWritten, Map<String, String> properties) {
+        List<String> ignored = ignoredAnnotations(bean, properties).stream()
+            .filter(annotation -> isWritten || !annotation.startsWith("@JsonbTransient")).toList();
         if (!ignored.isEmpty() && !HAS_WARNED.get(bean).getAndSet(true)) {
             Typos.warn("Jackson maps payloads, and ignores the JSON-B annotations of " + bean.getName() + ": " + String.join(", ", ignored)
                 + ". To leave a field out, make it transient and give it no getter. Before you add annotations of Jackson on WildFly, set"
@@ -58,6 +64,10 @@ public final class ForeignMappings {
             .filter(annotation -> !isMatched(annotation, member, properties))
             .map(annotation -> name(annotation) + (member instanceof Constructor ? "" : " on " + Members.name(member))));
         return Stream.concat(ofClass, ofMembers).distinct().sorted().toList();
+    }
+
+    static boolean isTransient(AnnotatedElement member) {
+        return ofJsonB(member).anyMatch(annotation -> name(annotation).equals("@JsonbTransient"));
     }
 
     private static Stream<Annotation> ofJsonB(AnnotatedElement element) {

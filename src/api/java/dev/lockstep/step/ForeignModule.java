@@ -78,7 +78,8 @@ final class ForeignModule extends SimpleModule {
 
     private static void check(MapperConfig<?> config, BeanDescription bean) {
         Set<String> ignored = config.getAnnotationIntrospector().findPropertyIgnoralByName(config, bean.getClassInfo()).getIgnored();
-        ForeignMappings.check(bean.getBeanClass(), bean.findProperties().stream().filter(property -> !ignored.contains(property.getName()))
+        ForeignMappings.check(bean.getBeanClass(), config instanceof SerializationConfig, bean.findProperties().stream()
+            .filter(property -> !ignored.contains(property.getName()))
             .collect(Collectors.toMap(BeanPropertyDefinition::getInternalName, BeanPropertyDefinition::getName, (first, other) -> first)));
     }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import com.fasterxml.jackson.databind.util.LRUMap;
@@ -77,7 +78,7 @@ final class Mappers {
             .addModules(WriteLosses.module(), new ReadLosses(), new ForeignModule());
         addIfPresent(() -> JavaTime.addTo(mapper));
         addIfPresent(() -> Optionals.addTo(mapper));
-        return mapper.build();
+        return mapper.build().setAnnotationIntrospectors(new JsonbTransients(), new JacksonAnnotationIntrospector());
     }
 
     /** A server without a module can still write everything but its types, which Jackson then refuses. */

@@ -30,6 +30,40 @@ class ForeignMappingsTest {
     static class User extends Person {
     }
 
+    static class Account extends Person {
+        public String name = "Ada";
+        @JsonbTransient
+        public String pin = "p";
+        private String salt = "s";
+
+        @JsonbTransient
+        public String getSalt() {
+            return salt;
+        }
+    }
+
+    record Login(String name, @JsonbTransient String password) {
+    }
+
+    static class Wanted {
+        @JsonbTransient
+        @JsonProperty
+        public int same = 1;
+        @JsonbTransient
+        private int other = 2;
+        public int shown = 3;
+
+        @JsonProperty
+        public int getOther() {
+            return other;
+        }
+
+        @JsonbTransient
+        public void setShown(int shown) {
+            this.shown = shown;
+        }
+    }
+
     record Renamed(@JsonbProperty("first_name") String name, @JsonbDateFormat("dd.MM.yyyy") LocalDate born) {
     }
 
@@ -55,10 +89,24 @@ class ForeignMappingsTest {
     }
 
     @Test
-    void warnsOnceOfAnAnnotationOfJsonB() {
-        assertEquals("[{\"hash\":\"h\"}]", Json.of(List.of(new User())).text());
+    void warnsOnceIfTheApplicationsOwnMapperWritesATransientProperty() {
+        assertEquals("[{\"hash\":\"h\"}]", Json.of(List.of(new User()), new ObjectMapper()).text());
         Json.of(new User(), new ObjectMapper()).as(User.class);
         log.assertWarnings("$User: @JsonbTransient on hash.");
+    }
+
+    @Test
+    void leavesOutATransientPropertyButReadsAStoredOne() {
+        assertEquals("[{\"name\":\"Ada\"},{\"name\":\"Bob\"}]", Json.of(List.of(new Account(), new Login("Bob", "pw"))).text());
+        assertEquals(new Login("Bob", "pw"), new Json("{\"name\":\"Bob\",\"password\":\"pw\"}").as(Login.class));
+        Account stored = new Json("{\"pin\":\"1\",\"salt\":\"2\"}").as(Account.class);
+        assertEquals("1 2", stored.pin + " " + stored.getSalt());
+        log.assertWarnings();
+    }
+
+    @Test
+    void writesAPropertyThatJacksonIsToldToOrThatJsonBWritesToo() {
+        assertEquals(new Json("{\"same\":1,\"other\":2,\"shown\":3}").tree(), Json.of(new Wanted()).tree());
     }
 
     @Test

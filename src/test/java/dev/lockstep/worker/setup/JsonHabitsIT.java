@@ -62,9 +62,8 @@ class JsonHabitsIT extends SetupCase {
 
         JsonNode reply = firstReply();
         assertEquals(List.of(TOTAL, TOTAL), reply.findValues("total").stream().map(JsonNode::decimalValue).toList());
-        assertEquals("{\"name\":\"Ada\",\"passwordHash\":\"hash\"} {\"name\":\"Bob\"}", reply.get(2) + " " + reply.get(3));
-        awaitLogged("Users$Exposed", "@JsonbTransient on passwordHash");
-        assertFalse(isLogged("Users$User", "JSON-B"));
+        assertEquals("{\"name\":\"Ada\"} {\"name\":\"Bob\"}", reply.get(2) + " " + reply.get(3));
+        assertFalse(isLogged("Users$", "JSON-B"));
     }
 
     @Test
