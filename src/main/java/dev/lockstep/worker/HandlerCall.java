@@ -32,7 +32,7 @@ final class HandlerCall {
         + " or an operator has released or skipped it";
 
     /** What all calls share. */
-    record Services(ContextSteps steps, HandlerSqlRepository sql, HandlerMetrics metrics, boolean hidesPayloads) {
+    record Services(ContextSteps steps, HandlerSqlRepository sql, HandlerMetrics metrics) {
     }
 
     private final DeployedHandler handler;
@@ -271,8 +271,7 @@ final class HandlerCall {
         if (log.admits()) {
             Map<String, String> entries = new HashMap<>(mdcOfHandler);
             entries.putAll(mdcOfMessage());
-            application.mdc().run(entries, () -> log.write(level, line(plan, held().message(), what), held().message().id(),
-                failure != null && services.hidesPayloads() ? CallLog.withoutPayload(failure) : failure));
+            application.mdc().run(entries, () -> log.write(level, line(plan, held().message(), what), held().message().id(), failure));
         }
     }
 

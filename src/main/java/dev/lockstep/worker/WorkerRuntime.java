@@ -147,7 +147,7 @@ public class WorkerRuntime extends HandlerHost {
         checkStarts();
         Worker.Services services = new Worker.Services(transactional, regular,
             new MessageSource.Services(messages, leases, renewals, releases, transaction, pulls),
-            new HandlerCall.Services(steps, sql, metrics, !settings.flag(Setting.JWT_READ_ONLY_PAYLOADS)), threads,
+            new HandlerCall.Services(steps, sql, metrics), threads,
             Cell.bound(threads::isSuspended)::get, sharedTurns);
         List<Worker> workers = handlers.stream().map(handler -> {
             HandlerPlan plan = HandlerPlan.of(handler.type(), handler.options(), handler.handler() instanceof ListAdapter);

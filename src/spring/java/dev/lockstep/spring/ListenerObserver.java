@@ -3,6 +3,7 @@ package dev.lockstep.spring;
 import dev.lockstep.client.ConsumerObserver;
 import dev.lockstep.client.ReceivedMessage;
 import dev.lockstep.client.Transactor;
+import dev.lockstep.step.LoggedFailure;
 import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.Mdc;
 import dev.lockstep.worker.spi.Message;
@@ -151,16 +152,18 @@ final class ListenerObserver implements ConsumerObserver {
     @Override
     public void onDeadLetter(ReceivedMessage received, String reason, @Nullable Throwable cause) {
         Message message = received.message();
+        Throwable logged = LoggedFailure.withoutPayload(cause);
         Throwable root = Causes.of(cause).skip(1).reduce((outer, inner) -> inner).orElse(null);
         String line = "Dead letter: the listener " + listener + " gave up message " + message.id() + " (transactionId "
             + message.transactionId() + ") of the queue " + message.queue() + " after " + received.attempt()
-            + (received.attempt() == 1 ? " attempt: " : " attempts: ") + reason + (root == null ? "" : "; root cause: " + root);
+            + (received.attempt() == 1 ? " attempt: " : " attempts: ") + reason
+            + (root == null || !Objects.equals(logged, cause) ? "" : "; root cause: " + root);
         fillMdc(message);
         try {
-            logInTrace(message, oneLine(line), cause);
+            logInTrace(message, oneLine(line), logged);
             events.publishEvent(new DeadLetterEvent(listener, group, message, received.attempt(), reason, cause));
         } catch (RuntimeException e) {
-            LOG.warn("A receiver of the DeadLetterEvent of message " + message.id() + " failed", e);
+            LOG.warn("A receiver of the DeadLetterEvent of message " + message.id() + " failed", LoggedFailure.withoutPayload(e));
         } finally {
             clearMdc();
         }

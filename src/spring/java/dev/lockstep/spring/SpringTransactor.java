@@ -3,6 +3,7 @@ package dev.lockstep.spring;
 import dev.lockstep.client.Transactor;
 import dev.lockstep.client.internal.OwnTransactions;
 import dev.lockstep.client.internal.WatchedTransaction;
+import dev.lockstep.step.LoggedFailure;
 import dev.lockstep.worker.spi.Message;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -163,7 +164,8 @@ final class SpringTransactor implements Transactor {
             if (!outcome.isCommitted) {
                 throw outcome.explain(e);
             }
-            LOG.warn("An action after the commit of " + definition.getName() + " failed. The message is done all the same", e);
+            LOG.warn("An action after the commit of " + definition.getName() + " failed. The message is done all the same",
+                LoggedFailure.withoutPayload(e));
         }
         if (!outcome.isCommitted) {
             throw new UnexpectedRollbackException("the transaction was marked as rollback-only");

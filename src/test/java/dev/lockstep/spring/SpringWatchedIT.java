@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.client.LockstepClient;
+import dev.lockstep.step.Json;
 import dev.lockstep.step.Step;
 import dev.lockstep.testing.TestQueue;
 import dev.lockstep.worker.spi.Message;
@@ -59,6 +60,9 @@ class SpringWatchedIT extends OnSharedServer {
             mdc.put(message.id().toString(), Objects.requireNonNullElse(MDC.getCopyOfContextMap(), Map.of()));
             if (order.name().equals("fails")) {
                 throw new IllegalStateException("no payment", new IOException("the bank\nis closed"));
+            }
+            if (order.name().equals("maps")) {
+                new Json("{\"total\":\"4111-secret\"}").as(Order.class);
             }
             events.publishEvent(order);
         }
@@ -178,11 +182,24 @@ class SpringWatchedIT extends OnSharedServer {
     @SpringTest
     void theErrorOfAnUnreadablePayloadQuotesNoValue() {
         for (String mapper : List.of("Lockstep", "Jackson")) {
-            try (ConfigurableApplicationContext context = application.using(mapper).start(Orders.class)) {
+            try (Output output = new Output(); ConfigurableApplicationContext context = application.using(mapper).start(Orders.class)) {
                 queue.push(Map.of("name", "x", "total", "4111-secret"));
                 String reason = await().until(() -> context.getBean(Orders.class).dead, dead -> dead.size() == 1).get(0).reason();
                 assertTrue(reason.contains("total") && !reason.contains("secret"), reason);
+                assertEquals(List.of(), output.linesWith("4111-secret"));
+                assertTrue(output.linesWith("Dead letter:").stream().anyMatch(line -> line.contains("total")));
             }
+        }
+    }
+
+    @SpringTest
+    void theLogLeavesOutTheTextOfAMapperThatTheListenerCalls() {
+        try (Output output = new Output(); ConfigurableApplicationContext context = application.start(Orders.class)) {
+            queue.push(new Order("maps", 1));
+            await().until(() -> context.getBean(Orders.class).dead.size() == 1);
+
+            assertEquals(List.of(), output.linesWith("4111-secret"));
+            assertTrue(output.linesWith("Dead letter:").get(0).contains("at total"));
         }
     }
 

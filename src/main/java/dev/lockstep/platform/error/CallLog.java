@@ -1,15 +1,11 @@
 package dev.lockstep.platform.error;
 
-import dev.lockstep.step.AckError;
+import dev.lockstep.step.LoggedFailure;
 import java.lang.System.Logger.Level;
-import java.util.Collections;
-import java.util.IdentityHashMap;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class CallLog {
     private static final int MAX_LINES_PER_SECOND = 10;
-    private static final int MAX_EXCEPTIONS = 50;
 
     private final System.Logger log;
     private final LongSupplier nanoTime;
@@ -45,7 +40,7 @@ public final class CallLog {
     public void write(Level level, String text, UUID messageId, @Nullable Throwable failure) {
         long missing = takeLeftOut();
         log.log(level, LogText.of(text) + " (message id " + messageId
-            + (missing == 0 ? ")" : "; " + missing + " lines about other calls were left out)"), failure);
+            + (missing == 0 ? ")" : "; " + missing + " lines about other calls were left out)"), LoggedFailure.withoutPayload(failure));
     }
 
     /** Writes the number of lines that were left out, if there are any. */
@@ -65,30 +60,5 @@ public final class CallLog {
         long missing = leftOut;
         leftOut = 0;
         return missing;
-    }
-
-    /** If a mapping has failed, returns only the classes and stacks of the exceptions, because their texts may quote the payload. */
-    public static Throwable withoutPayload(Throwable failure) {
-        return mayQuotePayload(failure, newSet()) ? stacksOf(failure, newSet()) : failure;
-    }
-
-    private static boolean mayQuotePayload(Throwable failure, Set<Throwable> seen) {
-        return seen.add(failure) && (seen.size() > MAX_EXCEPTIONS || AckError.mayQuotePayload(failure)
-            || Stream.concat(Stream.ofNullable(failure.getCause()), Stream.of(failure.getSuppressed()))
-                .anyMatch(inner -> mayQuotePayload(inner, seen)));
-    }
-
-    private static Throwable stacksOf(Throwable failure, Set<Throwable> seen) {
-        Throwable stack = new Throwable("the stack of " + failure.getClass().getName());
-        stack.setStackTrace(failure.getStackTrace());
-        if (seen.add(failure) && seen.size() < MAX_EXCEPTIONS) {
-            Stream.ofNullable(failure.getCause()).forEach(cause -> stack.initCause(stacksOf(cause, seen)));
-            Stream.of(failure.getSuppressed()).forEach(suppressed -> stack.addSuppressed(stacksOf(suppressed, seen)));
-        }
-        return stack;
-    }
-
-    private static Set<Throwable> newSet() {
-        return Collections.newSetFromMap(new IdentityHashMap<>());
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.platform.error;
 
+import dev.lockstep.step.LoggedFailure;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -28,7 +29,8 @@ public final class FailureLog {
         long last = loggedAt.get();
         long now = System.nanoTime();
         if (now - last >= PAUSE_NANOS && loggedAt.compareAndSet(last, now)) {
-            log.log(System.Logger.Level.WARNING, LogText.of("%s: %s (%d so far)".formatted(what, where, all)), why);
+            log.log(System.Logger.Level.WARNING, LogText.of("%s: %s (%d so far)".formatted(what, where, all)),
+                LoggedFailure.withoutPayload(why));
         }
     }
 

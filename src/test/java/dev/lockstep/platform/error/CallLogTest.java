@@ -41,7 +41,7 @@ class CallLogTest {
         Exception failure = new IllegalStateException("no payment");
         failure.initCause(new IOException("the bank is closed", failure));
 
-        assertSame(failure, CallLog.withoutPayload(failure));
+        assertSame(failure, logged(failure));
     }
 
     @Test
@@ -51,10 +51,18 @@ class CallLogTest {
         failure.addSuppressed(new JsonParseException(null, "secret"));
         StringWriter printed = new StringWriter();
 
-        CallLog.withoutPayload(failure).printStackTrace(new PrintWriter(printed));
+        logged(failure).printStackTrace(new PrintWriter(printed));
 
         assertFalse(printed.toString().contains("secret"), printed::toString);
         List.of("IllegalStateException", "java.io.IOException", "JsonParseException", "CallLogTest.keepsOnly")
             .forEach(part -> assertTrue(printed.toString().contains(part), printed::toString));
+    }
+
+    private Throwable logged(Throwable failure) {
+        List<Object> failures = new ArrayList<>();
+        new CallLog((System.Logger) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {System.Logger.class},
+            (proxy, method, values) -> failures.add(values[2])), System::nanoTime)
+            .write(System.Logger.Level.WARNING, "has failed", UUID.randomUUID(), failure);
+        return (Throwable) failures.get(0);
     }
 }
