@@ -168,6 +168,19 @@ class LaunchedServerTest {
         }
     }
 
+    @Test
+    void hasAFixedKeyUnlessItIsGivenAnother() throws IOException {
+        String home = launcher("echo \"key=$LOCKSTEP_ENCRYPTION_KEY.\"").toString();
+        String fixed = assertFails("key=", home);
+        assertTrue(fixed.matches("(?s).*key=\\p{XDigit}{64}\\..*"), fixed);
+        assertEquals(fixed, assertFails("key=", home));
+
+        Files.writeString(classPath.resolve("embedded-lockstep.properties"), "LOCKSTEP_ENCRYPTION_KEY=own");
+        assertFails("key=own.", home);
+        Files.writeString(classPath.resolve("embedded-lockstep.properties"), "QUEEN_ENCRYPTION_KEY_FILE=own");
+        assertFails("key=.", home);
+    }
+
     private Path launcher(String script) throws IOException {
         Path home = classPath.resolve("lockstep 1");
         Files.writeString(Files.createDirectories(home.resolve("bin")).resolve("lockstep"), "#!/bin/sh\n" + script + "\n").toFile()

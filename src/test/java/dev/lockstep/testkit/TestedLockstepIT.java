@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Test;
@@ -100,6 +101,18 @@ class TestedLockstepIT extends OnTestedServer {
             queue.name(), queue.name());
         assertEquals(1, tested.fireTimers(queue.name()));
         assertEquals(List.of("1", "2"), payloads(queue));
+    }
+
+    @Test
+    void firesTheTimerOfAnEncryptedQueueAndKeepsEncryptionInAReset() {
+        TestQueue queue = new TestQueue("encryptionEnabled", true);
+        tested.reset(queue.name());
+        assertEquals(200, Broker.ofTestServer().http().post("/api/v1/timers", List.of(Map.of("op", "schedule", "queue", queue.name(),
+            "timerKey", "k", "delayMs", 3_600_000, "txn", "t", "payload", "MQ=="))).status());
+        assertEquals(1, database.number("select count(*) from lockstep.timer where encrypted and queue_name = ?", queue.name()));
+
+        assertEquals(1, tested.fireTimers(queue.name()));
+        assertEquals(List.of("1"), payloads(queue));
     }
 
     @Test

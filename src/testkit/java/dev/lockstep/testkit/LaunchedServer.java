@@ -25,6 +25,8 @@ import org.jspecify.annotations.NullMarked;
 final class LaunchedServer {
     /** With this setting the launcher starts no PostgreSQL. */
     static final String DATABASE_URL = "LOCKSTEP_PG_URL";
+    /** No secret. It never changes, because a test's database may outlive its server. */
+    private static final String KEY = "0123456789abcdef".repeat(4);
     private static final Duration START_LIMIT = Duration.ofMinutes(5);
     private static final int POLL_MILLIS = 200;
     private static final int ANSWER_MILLIS = 10_000;
@@ -90,6 +92,9 @@ final class LaunchedServer {
         environment.put("JAVA_HOME", System.getProperty("java.home"));
         environment.put("JAVA_OPTS", JAVA_OPTS + programs.classOptions());
         environment.putAll(settings);
+        if (settings.keySet().stream().noneMatch(name -> name.matches("(LOCKSTEP|QUEEN)_ENCRYPTION_KEY(_FILE)?"))) {
+            environment.put("LOCKSTEP_ENCRYPTION_KEY", KEY);
+        }
         try (ServerSocket http = freePort(); ServerSocket management = freePort(); ServerSocket database = freePort()) {
             port = http.getLocalPort();
             managementPort = management.getLocalPort();

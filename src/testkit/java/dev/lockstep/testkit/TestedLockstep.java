@@ -170,8 +170,7 @@ public final class TestedLockstep {
     }
 
     /**
-     * Lets all timers of a queue fire now and waits until they have. Timers that are scheduled in the meantime stay. The queue must not
-     * encrypt its payloads.
+     * Lets all timers of a queue fire now and waits until they have. Timers that are scheduled in the meantime stay.
      *
      * @return how many fired
      */
@@ -192,8 +191,13 @@ public final class TestedLockstep {
         if (!timer.get("found").booleanValue()) {
             throw new AssertionError("no timer " + key + " of the queue " + queue);
         }
-        send("POST", "/api/v1/timers", List.of(Map.of("op", "reschedule", "queue", queue, "timerKey", key, "delayMs", 0,
-            "partition", timer.get("partition"), "txn", timer.get("txn"), "payload", timer.get("payload"), "headers", headers(timer))));
+        if (timer.get("encrypted").booleanValue()) {
+            // the server shows only the envelope, which must not become the payload
+            send("POST", "/api/v1/timers/" + encoded(queue) + "/" + encoded(key), Map.of("delayMs", 0));
+        } else {
+            send("POST", "/api/v1/timers", List.of(Map.of("op", "reschedule", "queue", queue, "timerKey", key, "delayMs", 0,
+                "partition", timer.get("partition"), "txn", timer.get("txn"), "payload", timer.get("payload"), "headers", headers(timer))));
+        }
         await("the timer " + key + " to fire").until(() -> !timer(queue, key).get("found").booleanValue());
     }
 
