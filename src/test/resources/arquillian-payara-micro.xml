@@ -6,7 +6,7 @@
   <container qualifier="payara" default="true">
     <configuration>
       <property name="microJar">${test.server.home}/payara-micro.jar</property>
-      <property name="cmdOptions">-Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dlockstep.pool.max=32 -Djava.io.tmpdir=${test.server.home}</property>
+      <property name="cmdOptions">-Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dlockstep.pool.max=32 -Dlockstep.encryption-key=00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff -Djava.io.tmpdir=${test.server.home}</property>
       <property name="extraMicroOptions">--nohazelcast --disablephonehome --contextroot / --port ${test.http.port} --addlibs ${test.payara.libraries} --prebootcommandfile ${test.build.directory}/server-config/payara/micro.asadmin --postbootcommandfile ${test.build.directory}/server-config/payara/database.asadmin --logproperties ${test.build.directory}/server-config/payara/logging.properties</property>
       <property name="randomHttpPort">false</property>
       <property name="autoBindHttp">false</property>

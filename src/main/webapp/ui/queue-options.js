@@ -74,13 +74,15 @@ const read = values => Object.values(OPTIONS).flat().map(([name, , kind]) => [na
 
 function configure(queue) {
   let saved = queue
+  const decrypts = values => saved.options.encryptionEnabled && !values.encryptionEnabled
   ask({
-    title: html`Configure ${named(queue.name)}`, text: 'Only what you change is sent. Consumers need no restart.', button: 'Save',
+    title: html`Configure ${named(queue.name)}`, text: 'Only what you change is sent. Consumers need no restart.',
+    button: values => decrypts(values) ? 'Save and stop encrypting' : 'Save', danger: decrypts,
     fields: fieldsOf(queue),
     request: values => {
       const before = Object.fromEntries(read(initialValues(fieldsOf(saved))))
       const changed = read(values).filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(before[name]))
-      return ['POST', 'api/v1/configure', { queue: queue.name, options: Object.fromEntries(changed) }]
+      return ['POST', `api/v1/configure${decrypts(values) ? '?decrypt=true' : ''}`, { queue: queue.name, options: Object.fromEntries(changed) }]
     },
     told: () => 'Saved.',
     // the dialog stays open after a warning
@@ -90,7 +92,7 @@ function configure(queue) {
 
 /** Why an option that is set does nothing; false if it works. */
 const idle = (key, values, me) => Boolean(values[key]) && (key === 'encryptionEnabled' && !me.encryptionActive
-  && 'no: the server has no key'
+  && 'yes, but this node has no key and refuses pushes'
   || ['retentionSeconds', 'completedRetentionSeconds'].includes(key) && !values.retentionEnabled && 'never: “Delete old messages” is off')
 
 function fact([name, label, kind, initial, zero], values, me) {

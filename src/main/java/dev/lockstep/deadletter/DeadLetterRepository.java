@@ -71,10 +71,10 @@ public class DeadLetterRepository extends PipelineRepository {
     private static final String BY_IDS = """
         select d.id, q.name as queue, p.name as partition, d.partition_id, d.message_created_at, d.consumer_group, d.message_offset,
             d.message_id, d.transaction_id, d.trace_id, d.producer_sub, d.payload, d.headers, d.error, d.skip_reason, d.retry_count,
-            d.failed_at, d.priority, d.replay_of, d.encrypted, d.partition_name, q.tenant
+            d.failed_at, d.priority, d.replay_of, d.encrypted, d.partition_name, q.tenant, q.encryption_enabled
         from unnest(?) with ordinality as a (id, place)
         cross join lateral (select * from lockstep.dead_letter where id = a.id offset 0) d
-        cross join lateral (select name, tenant from lockstep.queue where id = d.queue_id offset 0) q
+        cross join lateral (select name, tenant, encryption_enabled from lockstep.queue where id = d.queue_id offset 0) q
         left join lateral %s p on true
         where q.tenant = ?
         order by a.place""".formatted(Newest.of("lockstep.partition", "id", "d.partition_id"));
@@ -213,7 +213,7 @@ public class DeadLetterRepository extends PipelineRepository {
      * @param whyUnreadable what helps in that case, otherwise null
      */
     public record Stored(UUID id, String queue, String partition, String group, String transactionId, UUID traceId, String producerSub,
-                         String payload, String headers, Short priority, String replayOf, String whyUnreadable) {
+                         String payload, String headers, Short priority, String replayOf, String whyUnreadable, boolean isEncrypted) {
         /** A replayed message does not expire, and begins a new trace context. */
         MessageAttributes attributes(boolean isForItsGroup) {
             return new MessageAttributes(traceId, producerSub, null, headers, priority == null ? null : Long.valueOf(priority), null, null,
@@ -344,7 +344,8 @@ public class DeadLetterRepository extends PipelineRepository {
         return new Stored(Columns.uuid(row, "id"), row.getString("queue"), row.getString("partition"),
             row.getString("consumer_group"), row.getString("transaction_id"), Columns.uuid(row, "trace_id"), row.getString("producer_sub"),
             text, row.getString("headers"), row.getObject("priority", Short.class), row.getString("replay_of"),
-            payload.isPresent() ? null : cipher.whyUnreadable(text));
+            payload.isPresent() ? null : cipher.whyUnreadable(text),
+            row.getBoolean("encrypted") || row.getBoolean("encryption_enabled"));
     }
 
     /** The same as responses show them. */

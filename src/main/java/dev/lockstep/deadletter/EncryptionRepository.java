@@ -98,9 +98,9 @@ public class EncryptionRepository extends PipelineRepository {
     /** A node of format 10 that lacked the key has stored the encrypted envelope as a plain payload. */
     private Optional<String> envelope(Row row) {
         if (!row.isEncrypted() && !cipher.isEnvelope(row.payload(), row.place())) {
-            return cipher.encrypt(row.payload().getBytes(StandardCharsets.UTF_8), row.place());
+            return Optional.of(cipher.encrypt(row.payload().getBytes(StandardCharsets.UTF_8), row.place()));
         }
-        return cipher.decrypt(row.payload(), row.place()).flatMap(payload -> cipher.encrypt(payload, row.place()))
+        return cipher.decrypt(row.payload(), row.place()).map(payload -> cipher.encrypt(payload, row.place()))
             .or(() -> row.isEncrypted() ? Optional.empty() : Optional.of(row.payload()));
     }
 }

@@ -149,7 +149,8 @@ public class ReplayService {
         return new NewMessage(null, target.queue() == null ? deadLetter.queue() : target.queue(),
             target.partition() == null ? origin : target.partition(),
             keepsTransactionId ? deadLetter.transactionId() : TRANSACTION_ID_PREFIX + deadLetter.id(),
-            deadLetter.attributes(keepsTransactionId), target.payload() == null ? deadLetter.payload() : target.payload(), Encryption.AS_QUEUE);
+            deadLetter.attributes(keepsTransactionId), target.payload() == null ? deadLetter.payload() : target.payload(),
+            deadLetter.isEncrypted() ? Encryption.ALWAYS : Encryption.AS_QUEUE);
     }
 
     private void requireStorable(NewMessage message) {

@@ -90,11 +90,8 @@ public class BufferedMessageRepository extends PipelineRepository {
     @Inject
     private PayloadCipher cipher;
 
-    /** Which of these queues encrypt payloads; none if the server has no key. */
+    /** Which of these queues encrypt payloads. */
     public Set<String> encryptingQueues(UUID tenant, List<String> queues) {
-        if (!cipher.isActive()) {
-            return Set.of();
-        }
         Rows<String> encrypting = select(ENCRYPTING_QUEUES, row -> row.getString("name"), tenant, SqlArray.texts(queues));
         return Set.copyOf(encrypting.list());
     }

@@ -26,7 +26,7 @@ public record NewMessage(UUID messageId, String queue, String partition, String 
     public enum Encryption {
         /** Encrypted if the queue's option says so at that moment. */
         AS_QUEUE,
-        /** Always encrypted: the queue encrypted when the timer was scheduled. */
+        /** Always encrypted: it was encrypted as a timer or as a dead letter. */
         ALWAYS,
         /** The payload is encrypted already. */
         DONE
@@ -53,22 +53,16 @@ public record NewMessage(UUID messageId, String queue, String partition, String 
     }
 
     /**
-     * The payload as it is stored. Without a key it stays plain: no push is refused for that (contract section H).
+     * The payload as it is stored. A node without a key refuses one that has to be encrypted.
      *
      * @param id the id that the message gets or has
      */
     public StoredPayload storedPayload(UUID tenant, UUID id, boolean queueEncrypts, PayloadCipher cipher) {
-        boolean isPlain = switch (encryption) {
-            case AS_QUEUE -> !queueEncrypts || !cipher.isActive();
-            case ALWAYS -> !cipher.isActive();
-            case DONE -> false;
-        };
-        if (isPlain || encryption == Encryption.DONE) {
-            return new StoredPayload(payload, !isPlain);
+        if (encryption == Encryption.DONE || encryption == Encryption.AS_QUEUE && !queueEncrypts) {
+            return new StoredPayload(payload, encryption == Encryption.DONE);
         }
         PayloadCipher.Place place = new PayloadCipher.Place(tenant, queue, partition, id);
-        return cipher.encrypt(payload.getBytes(StandardCharsets.UTF_8), place).map(envelope -> new StoredPayload(envelope, true))
-            .orElseGet(() -> new StoredPayload(payload, false));
+        return new StoredPayload(cipher.encrypt(payload.getBytes(StandardCharsets.UTF_8), place), true);
     }
 
     /**

@@ -44,7 +44,7 @@ public class StatisticsRepository extends PipelineRepository {
     private static final String QUEUES = """
         select q.id, q.tenant, q.name, q.namespace, q.task, least(q.lease_time, 3155760000) as lease_time,
             least(q.delayed_processing, 3155760000) + least(q.window_buffer, 3155760000) as delay,
-               coalesce(p.pushed, 0) as pushed, q.ordered, q.keep_without_readers, q.encryption_enabled,
+               coalesce(p.pushed, 0) as pushed, q.ordered, q.keep_without_readers,
                q.retention_enabled and q.completed_retention_seconds > 0 as deletes_settled,
                case when p.has_delayed then %s else 0 end as delayed
         from lockstep.queue q
@@ -225,7 +225,7 @@ public class StatisticsRepository extends PipelineRepository {
      * @param delayed messages; at most {@value DelayedBrowseRepository#MAX_COUNTED} are counted
      */
     record QueueRow(long id, UUID tenant, String name, String namespace, String task, long leaseSeconds, long delaySeconds, long pushed,
-            boolean ordered, long delayed, boolean keepWithoutReaders, boolean wantsEncryption, boolean deletesSettled) {
+            boolean ordered, long delayed, boolean keepWithoutReaders, boolean deletesSettled) {
     }
 
     /**
@@ -323,7 +323,7 @@ public class StatisticsRepository extends PipelineRepository {
         Rows<QueueRow> queues = searchQueues(QUEUES, row -> new QueueRow(row.getLong("id"), Columns.uuid(row, "tenant"),
             row.getString("name"), row.getString("namespace"), row.getString("task"), row.getLong("lease_time"), row.getLong("delay"),
             row.getLong("pushed"), row.getBoolean("ordered"), row.getLong("delayed"), row.getBoolean("keep_without_readers"),
-            row.getBoolean("encryption_enabled"), row.getBoolean("deletes_settled")));
+            row.getBoolean("deletes_settled")));
         Map<Long, Long> removed = new HashMap<>();
         Rows<GroupRow> groups = searchQueues(GROUPS, row -> {
             removed.put(row.getLong("queue_id"), row.getLong("removed"));

@@ -15,8 +15,11 @@ import java.util.Map;
  * @param options the new values, by option
  * @param namespace null if the request does not name it
  * @param task null if the request does not name it
+ * @param mayDecrypt whether it may end the queue's encryption
  */
-public record ConfigureRequest(String queue, boolean replace, Map<String, Object> options, String namespace, String task) {
+public record ConfigureRequest(String queue, boolean replace, Map<String, Object> options, String namespace, String task,
+                               boolean mayDecrypt) {
+    private static final String ENCRYPTION = "encryptionEnabled";
     private static final int DEPTH = 2;
     private static final KnownNames FLAT_FIELDS = OptionWarnings.NAMES.and("queue", "mode", "options");
     private static final KnownNames FIELDS = KnownNames.of("field beside options", "queue", "mode", "options", "namespace", "task")
@@ -40,7 +43,7 @@ public record ConfigureRequest(String queue, boolean replace, Map<String, Object
             throw refused("from is not supported: no queue reads other queues. Pop the source with a consumerGroup and where instead");
         }
         ConfigureRequest request = new ConfigureRequest(queue, replace, QueueOptions.parse(options, defaults),
-            label("namespace", body, options), label("task", body, options));
+            label("namespace", body, options), label("task", body, options), false);
         Names.requireFit(queue, "");
         return request;
     }
@@ -114,9 +117,19 @@ public record ConfigureRequest(String queue, boolean replace, Map<String, Object
         return new Refusal(ErrorCode.BAD_REQUEST, message);
     }
 
-    /** The options after the request, given those before it. */
+    ConfigureRequest allowingDecryption(boolean isAllowed) {
+        return new ConfigureRequest(queue, replace, options, namespace, task, isAllowed);
+    }
+
+    /** Whether it sets or resets {@code encryptionEnabled} to false. */
+    boolean asksForPlainText() {
+        return Boolean.FALSE.equals(options.getOrDefault(ENCRYPTION, !replace));
+    }
+
+    /** The options after the request, given those before it. Queen's clients ask for plain text by default, so that ends no encryption. */
     QueueOptions optionsAfter(QueueOptions before, QueueOptions defaults) {
-        return (replace ? defaults : before).with(options);
+        QueueOptions asked = (replace ? defaults : before).with(options);
+        return before.encryptionEnabled() && !mayDecrypt ? asked.with(Map.of(ENCRYPTION, true)) : asked;
     }
 
     /** A label after the request, given the one before it and the one that the request names. */

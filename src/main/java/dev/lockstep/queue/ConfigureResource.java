@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.input.Booleans;
-import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CallRights;
 import dev.lockstep.platform.security.CurrentCaller;
@@ -56,9 +55,10 @@ public class ConfigureResource {
     @POST
     @Audited
     @QueueFrom(Source.CODE)
-    public Response configure(@QueryParam("createOnly") String createOnly, byte[] body) {
+    public Response configure(@QueryParam("createOnly") String createOnly, @QueryParam("decrypt") String decrypt, byte[] body) {
         boolean mustBeNew = Booleans.read("createOnly", createOnly, false);
-        ConfigureRequest request = ConfigureRequest.parse(body, defaults.configured());
+        ConfigureRequest request = ConfigureRequest.parse(body, defaults.configured())
+            .allowingDecryption(Booleans.read("decrypt", decrypt, false));
         CallRights rights = caller.rights();
         boolean onlyLooks = !mustBeNew && !rights.has(Right.OPERATE, request.queue()) && rights.has(Right.OPTIONS, request.queue());
         Optional<Queue> asItIs = onlyLooks ? transactions.prepare(() -> service.findUnchanged(caller.get(), request)) : Optional.empty();
@@ -66,12 +66,12 @@ public class ConfigureResource {
             rights.require(Right.OPERATE, request.queue());
             return transactions.retry(() -> service.configure(caller.get(), request, mustBeNew));
         });
-        boolean isPlain = queue.options().encryptionEnabled() && !cipher.isActive();
+        boolean lacksKey = queue.options().encryptionEnabled() && !cipher.isActive();
         OptionWarnings.ofQueue(request.options().keySet(), queue.options());
-        if (isPlain) {
-            Warnings.add("encryptionEnabled has no effect: payloads are stored as plain text until the server has LOCKSTEP_ENCRYPTION_KEY");
+        if (queue.options().encryptionEnabled()) {
+            OptionWarnings.ofKeptEncryption(request.asksForPlainText(), request.mayDecrypt());
         }
         return new Response(true, queue.publicId(), null, queue.name(), queue.namespace(), queue.task(), STORAGE, queue.options(),
-            isPlain ? Boolean.FALSE : null);
+            lacksKey ? Boolean.FALSE : null);
     }
 }

@@ -32,7 +32,14 @@ public final class DeclaredQueue {
             all.putAll(one);
         }
         OptionWarnings.ofDeletionBeforeDelivery(all.keySet(), QueueOptions.configured().with(all));
-        return new ConfigureRequest(parse(queue, Map.of()).queue(), false, all, null, null);
+        return new ConfigureRequest(parse(queue, Map.of()).queue(), false, all, null, null, false);
+    }
+
+    /** Throws a {@link Refusal} if the configured queue has kept its encryption against the request. */
+    public static Queue requireAsDeclared(ConfigureRequest request, Queue queue) {
+        require(!request.asksForPlainText() || !queue.options().encryptionEnabled(),
+            "the queue is encrypted. Leave encryptionEnabled out, or first end encryption with POST /api/v1/configure?decrypt=true");
+        return queue;
     }
 
     private static ConfigureRequest parse(String queue, Map<String, Object> options) {

@@ -34,11 +34,17 @@ final class OptionWarnings {
     private OptionWarnings() {
     }
 
-    /** Warns if the mode {@code replace} has reset an option that decides who can read a queue's messages, or in which order. */
-    static void ofResets(Set<String> named, QueueOptions before, QueueOptions after) {
-        if (before.encryptionEnabled() && !after.encryptionEnabled() && !named.contains("encryptionEnabled")) {
-            Warnings.add("encryptionEnabled is now false, because replace resets what it does not name: new payloads are plain text");
+    /** For a queue that is encrypted after the request: warns if that had only one of the two things that end encryption. */
+    static void ofKeptEncryption(boolean asksForPlainText, boolean mayDecrypt) {
+        if (asksForPlainText) {
+            Warnings.add("encryptionEnabled stays true: only a call with ?decrypt=true ends encryption");
+        } else if (mayDecrypt) {
+            Warnings.add("decrypt has no effect without encryptionEnabled=false");
         }
+    }
+
+    /** Warns if the mode {@code replace} has reset the option that decides in which order a queue's messages are read. */
+    static void ofResets(Set<String> named, QueueOptions before, QueueOptions after) {
         if (before.ordered() != after.ordered() && !named.contains("ordered")) {
             Warnings.add("ordered is now " + after.ordered() + ", because replace resets what it does not name");
         }

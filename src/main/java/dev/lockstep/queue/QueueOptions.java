@@ -48,7 +48,7 @@ public class QueueOptions {
     private long completedRetentionSeconds;
     /** Seconds after which a message is removed, whatever {@link #retentionEnabled} says; 0 = never. */
     private long maxWaitTimeSeconds;
-    /** Whether payloads are stored encrypted, if the server has a key. */
+    /** Whether payloads are stored encrypted. */
     private boolean encryptionEnabled;
     /** Has no effect, like the next four. */
     @Accepts(min = Long.MIN_VALUE)

@@ -109,6 +109,19 @@ public class Schedule {
             && definition.consumerGroup().equals(consumerGroup) && definition.missed() == missed;
     }
 
+    /** Whether it has this payload for this queue already, however the JSON is laid out. */
+    boolean hasPayloadOf(Push message) {
+        return message.queue().equals(queueName) && (message.payload().text().equals(payload) || isSameJson(message.payload()));
+    }
+
+    private boolean isSameJson(Json other) {
+        try {
+            return other.tree().equals(Json.checked(payload).tree());
+        } catch (IllegalArgumentException beyondJackson) {
+            return false;
+        }
+    }
+
     /** Stops the runs, or starts them again with the first one from now on. */
     void pause(boolean pauses, Instant now) {
         if (paused != pauses) {

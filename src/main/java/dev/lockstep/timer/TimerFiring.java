@@ -13,6 +13,7 @@ import dev.lockstep.platform.database.DatabaseException;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Transactions;
+import dev.lockstep.platform.error.MissingKeyRefusal;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.job.ClockedJob;
 import dev.lockstep.platform.job.PeriodicJob.Run;
@@ -296,7 +297,7 @@ public class TimerFiring implements ClockedJob, Polled, DueMessages.Source<Due>,
         List<DueTimer> timers = stillDue(due);
         if (Scope.of(failure) == Scope.MESSAGE && due.size() == 1) {
             timers.forEach(timer -> retryOrGiveUp(timer, run, failure));
-        } else if (DatabaseFailure.of(failure) == DatabaseFailure.LOCKED) {
+        } else if (DatabaseFailure.of(failure) == DatabaseFailure.LOCKED || failure instanceof MissingKeyRefusal) {
             // they keep their due times, and so their order
             due.forEach(timer -> held.add(timer, Duration.ofMillis(retries.transientMillis())));
         } else if (!timers.isEmpty()) {

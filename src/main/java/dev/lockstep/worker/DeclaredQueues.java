@@ -3,6 +3,7 @@ package dev.lockstep.worker;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.security.Caller;
+import dev.lockstep.queue.ConfigureRequest;
 import dev.lockstep.queue.ConfigureService;
 import dev.lockstep.queue.DeclaredQueue;
 import dev.lockstep.queue.Queue;
@@ -36,7 +37,8 @@ public class DeclaredQueues {
     private Queue configure(String name, List<String> options) {
         Typos.checkName("queue", name);
         try {
-            return queues.configure(Caller.ANONYMOUS, DeclaredQueue.request(name, options));
+            ConfigureRequest request = DeclaredQueue.request(name, options);
+            return DeclaredQueue.requireAsDeclared(request, queues.configure(Caller.ANONYMOUS, request));
         } catch (Refusal e) {
             throw new Refusal(e.code(), "the @QueueDefinition of " + name + " is refused: " + e.getMessage());
         }

@@ -4,6 +4,7 @@ import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.platform.database.DatabaseException;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.SecondDataSource;
+import dev.lockstep.platform.error.MissingKeyRefusal;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.AckError;
 import dev.lockstep.step.KeyOperation;
@@ -141,10 +142,11 @@ public record Disposition(Action action, long delayMillis, String reason, boolea
         };
     }
 
-    /** Whether a step was refused because an operator has paused keys or timers. */
+    /** Whether a step was refused because an operator has paused keys or timers, or because this node cannot encrypt. */
     static boolean isPause(Throwable thrown) {
-        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES)
-            .anyMatch(cause -> cause instanceof StepRefusedException refused && refused.reason() == StepRefusedException.Reason.PAUSED);
+        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_WRAPPERS)
+            .anyMatch(cause -> cause instanceof MissingKeyRefusal
+                || cause instanceof StepRefusedException refused && refused.reason() == StepRefusedException.Reason.PAUSED);
     }
 
     /** Whether a step was refused because its lease is lost. */

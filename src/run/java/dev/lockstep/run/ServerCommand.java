@@ -147,7 +147,8 @@ final class ServerCommand {
         return portOffset;
     }
 
-    void use(LocalPostgres postgres) {
+    void use(LocalPostgres postgres) throws IOException {
+        EmbeddedKey.provide(settings).ifPresent(options::add);
         set(Setting.PG_HOST, "localhost");
         set(Setting.PG_PORT, postgres.port());
         set(Setting.PG_DATABASE, "postgres");

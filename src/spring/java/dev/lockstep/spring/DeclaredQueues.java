@@ -78,6 +78,8 @@ final class DeclaredQueues {
         // over HTTP these are only warnings. The server fills in a null and what an object lacks
         options.forEach((name, value) -> {
             Assert.state(stored.has(name), () -> refusal(queue, name + " is no option of a queue"));
+            Assert.state(!name.equals("encryptionEnabled") || value.asBoolean() || !stored.get(name).asBoolean(), () -> refusal(queue,
+                "the queue is encrypted. Leave encryptionEnabled out, or first end encryption with POST /api/v1/configure?decrypt=true"));
             Assert.state(value.isNull() || value.isContainerNode() || value.asText().equals(stored.get(name).asText()),
                 () -> refusal(queue, name + " cannot be " + value + ", and is now " + stored.get(name)));
         });

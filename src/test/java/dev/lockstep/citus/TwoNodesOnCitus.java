@@ -75,7 +75,8 @@ class TwoNodesOnCitus {
         cluster.createCell(OldCell::create);
         Path bank = folder.resolve("bank.war");
         Bank.archive(cluster.database(), SharedCacheMode.NONE).as(ZipExporter.class).exportTo(bank.toFile());
-        nodes.forEach(node -> node.deploying(bank).with("LOCKSTEP_METRICS_INTERVAL_S", "1").launch());
+        nodes.forEach(node -> node.deploying(bank).with("LOCKSTEP_METRICS_INTERVAL_S", "1")
+            .with("LOCKSTEP_ENCRYPTION_KEY", ServerProcess.KEY).launch());
         nodes.forEach(node -> node.awaitHealthy(Duration.ofMinutes(5)));
         cluster.database().execute(SLOW_CURSORS);
         cluster.distribute();

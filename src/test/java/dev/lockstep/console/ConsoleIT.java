@@ -320,12 +320,27 @@ class ConsoleIT implements AfterAnOutage, BadDeployment, BehindProxies, QueueJob
     }
 
     @Test
+    void endsEncryptionWithAButtonThatSaysSo() {
+        String queue = Broker.unique("sealed");
+        Broker.ofTestServer().http().post("/api/v1/configure", Map.of("queue", queue, "encryptionEnabled", true));
+        browser.wide("light");
+        browser.open("#/queues/" + queue + "?tab=options");
+        browser.press("Configure…");
+        browser.run("const box = document.querySelector('#field-encryptionEnabled'); box.scrollIntoView(); box.click()");
+        browser.awaitText("dialog footer", "Save and stop encrypting");
+        browser.picture("stop-encrypting");
+        browser.press("Save and stop encrypting");
+        browser.awaitText("#results", "Saved");
+        assertEquals("false",
+            Broker.ofTestServer().http().get("/api/v1/resources/queues/" + queue).json().at("/options/encryptionEnabled").asText());
+    }
+
+    @Test
     void saysAtTheFieldThatAnOptionDoesNothing() {
         String plain = Broker.unique("plain");
-        Broker.ofTestServer().http().post("/api/v1/configure", Map.of("queue", plain, "encryptionEnabled", true));
+        Broker.ofTestServer().http().post("/api/v1/configure", Map.of("queue", plain));
         browser.wide("light");
         browser.open("#/queues/" + plain + "?tab=options");
-        browser.awaitText(".options", "no: the server has no key");
         browser.press("Configure…");
         browser.fill("field-retentionSeconds", "60");
         browser.press("Save");

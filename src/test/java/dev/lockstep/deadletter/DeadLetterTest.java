@@ -29,7 +29,7 @@ class DeadLetterTest {
     @Test
     void makesANewMessageWhoseTransactionIdNamesTheDeadLetter() {
         UUID trace = UUID.randomUUID();
-        Stored deadLetter = new Stored(ID, "orders", "p", "billing", "t 1", trace, "svc", "{\"n\": 1}", null, null, null, null);
+        Stored deadLetter = new Stored(ID, "orders", "p", "billing", "t 1", trace, "svc", "{\"n\": 1}", null, null, null, null, false);
         NewMessage message = ReplayService.message(deadLetter, Target.origin(false), false);
 
         assertEquals("orders/p", message.queue() + "/" + message.partition());
@@ -44,7 +44,7 @@ class DeadLetterTest {
 
     @Test
     void usesTheDefaultPartitionWhenTheOriginIsGone() {
-        Stored deadLetter = new Stored(ID, "orders", null, "billing", "t", null, null, "1", null, null, null, null);
+        Stored deadLetter = new Stored(ID, "orders", null, "billing", "t", null, null, "1", null, null, null, null, false);
         assertEquals("Default", ReplayService.message(deadLetter, Target.origin(false), false).partition());
     }
 

@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.message.NewMessage.Encryption;
 import dev.lockstep.message.NewMessage.StoredPayload;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
+import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.security.PayloadCipher;
 import dev.lockstep.step.Json;
 import dev.lockstep.step.Push;
@@ -68,9 +70,10 @@ class NewMessageTest {
     }
 
     @Test
-    void isPlainWithoutAKey() {
-        assertPlain(stored(Encryption.AS_QUEUE, true, NO_KEY));
-        assertPlain(stored(Encryption.ALWAYS, true, NO_KEY));
+    void isRefusedWithoutAKeyUnlessItMayBePlain() {
+        assertThrows(Refusal.class, () -> stored(Encryption.AS_QUEUE, true, NO_KEY));
+        assertThrows(Refusal.class, () -> stored(Encryption.ALWAYS, false, NO_KEY));
+        assertPlain(stored(Encryption.AS_QUEUE, false, NO_KEY));
     }
 
     @Test

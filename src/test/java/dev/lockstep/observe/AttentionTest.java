@@ -53,7 +53,7 @@ class AttentionTest {
     }
 
     private static Queue queue(long leaseSeconds, long delaySeconds, DeadLetterRow letters, Group... groups) {
-        return new Queue(new QueueRow(1, UUID.randomUUID(), "orders", "", "", leaseSeconds, delaySeconds, 9, true, 0, true, false, false),
+        return new Queue(new QueueRow(1, UUID.randomUUID(), "orders", "", "", leaseSeconds, delaySeconds, 9, true, 0, true, false),
             List.of(groups), letters, Series.NONE, Series.NONE);
     }
 

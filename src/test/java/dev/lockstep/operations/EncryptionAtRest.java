@@ -57,7 +57,7 @@ interface EncryptionAtRest extends OperatedServer {
         JsonNode timer = server().http().get("/api/v1/timers/" + queue + "/k").json();
         assertTrue(timer.get("encrypted").asBoolean());
         assertSealed(new String(Base64.getDecoder().decode(timer.get("payload").asText()), StandardCharsets.UTF_8));
-        configure(queue, Map.of("encryptionEnabled", false));
+        endEncryption(queue);
         database().execute("update lockstep.timer set due_at = clock_timestamp() where queue_name = ?", queue);
         eventually().untilAsserted(() -> assertEquals(List.of(Json.write(SECRET)), payloads(queue)));
         assertSealed(stored(queue, "payload"));
@@ -97,7 +97,7 @@ interface EncryptionAtRest extends OperatedServer {
         push(queue, "p", 1);
         configure(queue, ENCRYPTING);
         push(queue, "p", 2);
-        configure(queue, Map.of("encryptionEnabled", false));
+        endEncryption(queue);
         push(queue, "p", 3);
 
         assertEquals("false true false", stored(queue, "encrypted"));

@@ -37,6 +37,11 @@ interface OperatedServer {
         return response.json();
     }
 
+    default void endEncryption(String queue) {
+        Response response = server().http().post("/api/v1/configure?decrypt=true", Map.of("queue", queue, "encryptionEnabled", false));
+        assertEquals("false", response.json().at("/options/encryptionEnabled").asText(), response.text());
+    }
+
     default void push(String queue, String partition, Object... payloads) {
         List<Map<String, Object>> items = java.util.Arrays.stream(payloads)
             .map(payload -> Broker.item(queue, partition, null, payload)).toList();

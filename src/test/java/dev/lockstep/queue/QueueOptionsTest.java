@@ -148,10 +148,10 @@ class QueueOptionsTest {
     @Test
     void aMergeKeepsWhatItDoesNotNameAndAReplacementResetsIt() {
         QueueOptions before = new QueueOptions().with(Map.of("ttl", 1L, "deadLetterQueue", false));
-        String merged = Json.write(new ConfigureRequest("q", false, Map.of("retryLimit", 7L), null, null)
+        String merged = Json.write(new ConfigureRequest("q", false, Map.of("retryLimit", 7L), null, null, false)
             .optionsAfter(before, QueueOptions.configured()));
         assertEquals(Json.write(before).replace("\"retryLimit\":3", "\"retryLimit\":7"), merged);
-        String replaced = Json.write(new ConfigureRequest("q", true, Map.of("retryLimit", 7L), null, null)
+        String replaced = Json.write(new ConfigureRequest("q", true, Map.of("retryLimit", 7L), null, null, false)
             .optionsAfter(before, QueueOptions.configured()));
         assertEquals(Json.write(QueueOptions.configured()).replace("\"retryLimit\":3", "\"retryLimit\":7"), replaced);
     }

@@ -66,12 +66,14 @@ class RunCommandIT {
         }
         awaitStatus(200);
         Broker broker = new Broker(Http.to(port));
+        assertEquals(200, broker.http().post("/api/v1/configure", Map.of("queue", "kept", "encryptionEnabled", true)).status());
+        assertTrue(Files.readString(output).contains("A copy of that folder contains the key"));
         broker.push("kept", "p", "t", "still here");
         command.destroyForcibly().onExit().join();
         List<ProcessHandle> orphans = processes();
         assertNotEquals(List.of(), orphans);
 
-        start(Map.of());
+        start(Map.of("LOCKSTEP_ENCRYPTION_KEY", "0f".repeat(32)));
         // until the new run has ended them, the old server responds
         Awaitility.await().atMost(START_LIMIT).until(() -> orphans.stream().noneMatch(ProcessHandle::isAlive));
         awaitStatus(200);

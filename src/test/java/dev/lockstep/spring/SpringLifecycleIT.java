@@ -119,6 +119,16 @@ class SpringLifecycleIT extends OnSharedServer {
     }
 
     @SpringTest
+    void refusesADefinitionThatWouldEndEncryption() {
+        new Application().with("queue", name).with("option", "encryptionEnabled=false").start(Waiting.class).close();
+        new Application().with("queue", name).with("option", "encryptionEnabled=true").start(Waiting.class).close();
+
+        for (String option : List.of("encryptionEnabled=false", "encryptionEnabled=null")) {
+            assertRefused("decrypt=true", new Application().with("option", option), Waiting.class);
+        }
+    }
+
+    @SpringTest
     void refusesToStartWithWhatCannotWork() {
         assertRefused("the pool has 10 connections, but needs 11", new Application().with("concurrency", 9), Waiting.class);
         assertRefused("not Lockstep's database", new Application().with("lockstep.schema", "nowhere"), Waiting.class);

@@ -43,6 +43,7 @@ public final class PayaraServer {
         ofDomain("start-domain");
         run(scripts.resolve("server.asadmin"));
         run(scripts.resolve("database.asadmin"));
+        asadmin("create-system-properties", "lockstep.encryption-key=" + ServerProcess.KEY);
         restart();
     }
 

@@ -41,7 +41,7 @@ public @interface Scheduled {
     /** The partition that gets the messages. */
     String partition() default "Default";
 
-    /** The payload of each message: JSON text, at most 65,536 bytes. */
+    /** The payload of each message: JSON text, at most 65,536 bytes. An encrypted queue takes only an empty object or null. */
     String payload() default "{}";
 
     /** Whether a run may begin although the handler's group has not settled the message of the last one. Otherwise the run is left out. */

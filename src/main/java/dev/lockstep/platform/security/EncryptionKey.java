@@ -1,5 +1,8 @@
 package dev.lockstep.platform.security;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -33,6 +36,15 @@ record EncryptionKey(String id, SecretKey secret) {
             return Optional.of(new EncryptionKey(id, new SecretKeySpec(bytes, "AES")));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
+        }
+    }
+
+    /** Throws an {@link IllegalStateException} unless the file holds a key. */
+    static EncryptionKey read(Path file) {
+        try {
+            return parse(Files.readString(file).strip()).orElseThrow(() -> new IOException("it is not 64 hexadecimal digits"));
+        } catch (IOException e) {
+            throw new IllegalStateException("The key in " + file + " cannot be read (" + e + "). Restore the file from a backup", e);
         }
     }
 

@@ -5,12 +5,14 @@ import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.FailureLog;
+import dev.lockstep.platform.error.MissingKeyRefusal;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.json.CallMemory;
 import dev.lockstep.platform.json.JsonBody;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,7 +25,7 @@ import java.util.UUID;
  * Encrypts payloads at rest with AES-256-GCM and the server's key. Further keys only decrypt, so that the key can be changed.
  *
  * <p>An encrypted payload is bound to the place of its message. Copied into another queue, or under another message id, it does not
- * decrypt, so write access to the database does not help anybody to read payloads. Without a key nothing is encrypted or decrypted.
+ * decrypt, so write access to the database does not help anybody to read payloads. Without a key, {@link #encrypt} refuses.
  */
 @ServerWide
 @ApplicationScoped
@@ -42,36 +44,41 @@ public class PayloadCipher {
         }
     }
 
-    private final FailureLog failures = new FailureLog(LOG, "A payload was stored in plain text, because encrypting it failed");
+    private final FailureLog refusals = new FailureLog(LOG, "A call was refused, or has to wait");
     private final UnreadablePayloads unreadable = new UnreadablePayloads(System::nanoTime);
     /** All that decrypt. */
     private final Set<EncryptionKey> keys = new LinkedHashSet<>();
     private EncryptionKey key;
-    private boolean isRequired;
 
     /** For the container's proxy. */
     protected PayloadCipher() {
     }
 
     /**
-     * Reads the keys from the settings. An invalid key for encryption is logged and ignored, unless encryption is required.
+     * Reads the keys from the settings, and that of the embedded database from the file that the launcher names.
      *
-     * @throws IllegalStateException if a required key is missing or invalid, or one of the further keys is invalid
+     * @throws IllegalStateException if a key is malformed, or a required key is missing
      */
     @Inject
     public PayloadCipher(Settings settings) {
+        this(settings, Optional.ofNullable(System.getProperty("launcher.key-file")).map(Path::of));
+    }
+
+    PayloadCipher(Settings settings, Optional<Path> embeddedKeyFile) {
         String text = settings.text(Setting.ENCRYPTION_KEY).trim();
-        key = EncryptionKey.parse(text).orElse(null);
-        isRequired = settings.flag(Setting.ENCRYPTION_REQUIRED);
-        if (key != null) {
-            keys.add(key);
-        } else if (isRequired) {
-            throw new IllegalStateException("LOCKSTEP_ENCRYPTION_REQUIRED is set, and LOCKSTEP_ENCRYPTION_KEY is "
-                + (text.isEmpty() ? "missing" : "not 64 hexadecimal digits"));
-        } else if (!text.isEmpty()) {
-            LOG.log(System.Logger.Level.WARNING, "{0} is not 64 hexadecimal digits: payloads are stored in plain text, and encrypted ones "
-                + "are returned as they are stored", Setting.ENCRYPTION_KEY.property());
+        Optional<EncryptionKey> embedded = embeddedKeyFile.map(EncryptionKey::read);
+        if (!text.isEmpty()) {
+            key = EncryptionKey.parse(text).orElseThrow(() -> new IllegalStateException(
+                "LOCKSTEP_ENCRYPTION_KEY must be 64 hexadecimal digits, as `openssl rand -hex 32` prints them"));
+        } else if (settings.flag(Setting.ENCRYPTION_REQUIRED)) {
+            throw new IllegalStateException("LOCKSTEP_ENCRYPTION_REQUIRED is set, and LOCKSTEP_ENCRYPTION_KEY is missing");
+        } else if (embedded.isPresent()) {
+            key = embedded.get();
+            LOG.log(System.Logger.Level.INFO, "Encrypted queues use the key in {0}. A copy of that folder contains the key, so for real"
+                + " data set LOCKSTEP_ENCRYPTION_KEY", embeddedKeyFile.orElseThrow());
         }
+        Optional.ofNullable(key).ifPresent(keys::add);
+        embedded.ifPresent(keys::add);
         for (String further : settings.text(Setting.DECRYPTION_KEYS).split("[,\\s]+")) {
             if (!further.isEmpty()) {
                 keys.add(EncryptionKey.parse(further).orElseThrow(() -> new IllegalStateException(
@@ -99,20 +106,22 @@ public class PayloadCipher {
         return key != null;
     }
 
-    /** Encrypts a payload for its place. Returns nothing without a key, or if the cipher fails and encryption is not required. */
-    public Optional<String> encrypt(byte[] payload, Place place) {
+    /**
+     * Encrypts a payload for its place.
+     *
+     * @throws MissingKeyRefusal if this node has no key. All that store payloads rely on this, and never fall back to plain text
+     */
+    public String encrypt(byte[] payload, Place place) {
         if (key == null) {
-            return Optional.empty();
+            Refusal refusal = new MissingKeyRefusal(place.queue());
+            refusals.add(refusal.getMessage(), null);
+            throw refusal;
         }
         CallMemory.takeTwice(payload.length, "is encrypted");
         try {
-            return Optional.of(key.encrypt(payload, place.bytes()).text());
+            return key.encrypt(payload, place.bytes()).text();
         } catch (GeneralSecurityException e) {
-            if (isRequired) {
-                throw new IllegalStateException("a payload cannot be encrypted", e);
-            }
-            failures.add(place.queue(), e);
-            return Optional.empty();
+            throw new IllegalStateException("a payload cannot be encrypted", e);
         }
     }
 

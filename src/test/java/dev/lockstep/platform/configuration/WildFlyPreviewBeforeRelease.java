@@ -37,6 +37,7 @@ class WildFlyPreviewBeforeRelease {
     @BeforeAll
     static void start() {
         wildFly = new StockWildFly(WildFlyDownload.PREVIEW.home(), "wildfly-preview");
+        wildFly.server().with("LOCKSTEP_ENCRYPTION_KEY", ServerProcess.KEY);
         wildFly.start();
     }
 

@@ -44,7 +44,7 @@ class RestrictedNodeIT {
         assertMigrateEnds(0, "is up to date", "--grant=" + roles.node());
         roles.database().execute("drop index lockstep.timer_waiting; grant execute on function lockstep.push to public");
         roles.watchDdl();
-        node.deploying(SlowJobs.war()).start();
+        node.with("LOCKSTEP_ENCRYPTION_KEY", ServerProcess.KEY).deploying(SlowJobs.war()).start();
     }
 
     @AfterAll

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
+import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.security.PayloadCipher.Place;
 import dev.lockstep.testing.Json;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +37,7 @@ class PayloadCipherTest {
     }
 
     private static String encrypted(PayloadCipher cipher, String text) {
-        return cipher.encrypt(text.getBytes(StandardCharsets.UTF_8), PLACE).orElseThrow();
+        return cipher.encrypt(text.getBytes(StandardCharsets.UTF_8), PLACE);
     }
 
     @ParameterizedTest
@@ -137,13 +138,19 @@ class PayloadCipherTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "   ", "00112233", "0011223344556677-899aabbccddeeff00112233445566778899aabbccddeeff0",
+    @ValueSource(strings = {"00112233", "0011223344556677-899aabbccddeeff00112233445566778899aabbccddeeff0",
         "g0112233445566778899aabbccddeeff00112233445566778899aabbccddeeff"})
-    void ignoresAMalformedKey(String key) {
-        PayloadCipher cipher = with(key);
+    void refusesToStartWithAMalformedKey(String key) {
+        String message = assertThrows(IllegalStateException.class, () -> with(key)).getMessage();
+        assertTrue(message.contains("LOCKSTEP_ENCRYPTION_KEY") && !message.contains(key), message);
+    }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "   "})
+    void startsWithoutAKeyButEncryptsNothing(String key) {
+        PayloadCipher cipher = with(key);
         assertFalse(cipher.isActive());
-        assertTrue(cipher.encrypt(new byte[] {1}, PLACE).isEmpty());
+        assertEquals(503, assertThrows(Refusal.class, () -> cipher.encrypt(new byte[] {1}, PLACE)).code().status());
     }
 
     @Test

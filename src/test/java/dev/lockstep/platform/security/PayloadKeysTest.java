@@ -8,10 +8,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.security.PayloadCipher.Place;
 import dev.lockstep.testing.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Several keys, and payloads that none of them opens. */
 class PayloadKeysTest {
@@ -30,7 +35,7 @@ class PayloadKeysTest {
     }
 
     private static String seven(PayloadCipher cipher) {
-        return cipher.encrypt(new byte[] {'7'}, PLACE).orElseThrow();
+        return cipher.encrypt(new byte[] {'7'}, PLACE);
     }
 
     @Test
@@ -52,6 +57,22 @@ class PayloadKeysTest {
     void furtherKeysOnlyDecrypt() {
         assertFalse(with("", OLD).isActive());
         assertEquals("7", with("", OLD).decryptJson(seven(with(OLD, "")), PLACE));
+    }
+
+    @Test
+    void theKeyOfTheEmbeddedDatabaseEncryptsUntilAnotherIsGiven(@TempDir Path folder) throws IOException {
+        Optional<Path> file = Optional.of(Files.writeString(folder.resolve("key"), OLD));
+        PayloadCipher alone = new PayloadCipher(Settings.of(Map.of()), file);
+        PayloadCipher given = new PayloadCipher(Settings.of(Map.of("LOCKSTEP_ENCRYPTION_KEY", NEW)), file);
+
+        assertEquals('7', given.decrypt(seven(alone), PLACE).orElseThrow()[0]);
+        assertEquals('7', with(NEW, "").decrypt(seven(given), PLACE).orElseThrow()[0]);
+        assertThrows(IllegalStateException.class,
+            () -> new PayloadCipher(Settings.of(Map.of("LOCKSTEP_ENCRYPTION_REQUIRED", "true")), file));
+
+        Files.writeString(file.get(), OLD.substring(1));
+        String damaged = assertThrows(IllegalStateException.class, () -> new PayloadCipher(Settings.of(Map.of()), file)).getMessage();
+        assertTrue(damaged.contains(file.get().toString()) && !damaged.contains(OLD.substring(1)), damaged);
     }
 
     @Test

@@ -57,7 +57,7 @@ class TwoNodesIT {
     @BeforeAll
     static void start() {
         here = ServerProcess.shared();
-        there = ServerProcess.named("node-there").on(here.database()).with("LOCKSTEP_ENCRYPTION_KEY", "no key").start();
+        there = ServerProcess.named("node-there").on(here.database()).start();
     }
 
     @AfterAll
