@@ -78,7 +78,7 @@ public final class ForeignMappings {
     private static boolean isMatched(Annotation annotation, AnnotatedElement member, Map<String, String> properties) {
         boolean isProperty = properties.keySet().stream().anyMatch(property -> Members.isNamed(member, property));
         return switch (name(annotation)) {
-            case "@JsonbTransient" -> !isProperty;
+            case "@JsonbTransient" -> !isProperty || member.isAnnotationPresent(JsonProperty.class);
             case "@JsonbProperty" -> value(annotation).isEmpty() ? isProperty : properties.containsValue(value(annotation));
             default -> Stream.of(member.getDeclaredAnnotations()).map(Annotation::annotationType)
                 .anyMatch(type -> type != JsonProperty.class && type.getName().contains(".jackson."));

@@ -80,6 +80,9 @@ class ForeignMappingsTest {
         public String name = "Ada";
     }
 
+    record Credentials(@JsonbTransient @JsonProperty String token) {
+    }
+
     static class JsonObject {
         public Map<String, Integer> map = Map.of("a", 1);
     }
@@ -107,6 +110,12 @@ class ForeignMappingsTest {
     @Test
     void writesAPropertyThatJacksonIsToldToOrThatJsonBWritesToo() {
         assertEquals(new Json("{\"same\":1,\"other\":2,\"shown\":3}").tree(), Json.of(new Wanted()).tree());
+    }
+
+    @Test
+    void isSilentIfATransientPropertyIsMeantToBeStored() {
+        assertEquals("{\"token\":\"t\"}", Json.of(new Credentials("t")).text());
+        log.assertWarnings();
     }
 
     @Test
