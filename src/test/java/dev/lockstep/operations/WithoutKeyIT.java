@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.console.Browser;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.LockstepArchive;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 /** A node without a key stores no plain text for an encrypted queue. It runs alone, because another node would do its waiting work. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -55,6 +57,20 @@ class WithoutKeyIT implements OperatedServer {
         assertFalse(configure("old", Map.of("encryptionEnabled", true, "retryLimit", 1)).get("encryptionActive").asBoolean());
         endEncryption("old");
         push("old", "p", 1);
+    }
+
+    @Test
+    @Order(1)
+    @EnabledIf(value = "dev.lockstep.console.Browser#isWanted", disabledReason = "there is no chromium or no chromedriver on the PATH")
+    void theConsoleSaysThatAnEncryptedQueueTakesNoPushes() {
+        configure("shown", Map.of());
+        encrypt("shown");
+        try (Browser browser = Browser.start(server.httpPort())) {
+            browser.wide("light");
+            browser.open("#/queues/shown?tab=options");
+            browser.awaitText(".options", "this node has no key and refuses pushes");
+            browser.picture("options-without-key");
+        }
     }
 
     @Test
