@@ -69,6 +69,7 @@ class WithoutKeyIT implements OperatedServer {
             browser.wide("light");
             browser.open("#/queues/shown?tab=options");
             browser.awaitText(".options", "this node has no key and refuses pushes");
+            browser.run("scrollTo(0, document.body.scrollHeight)");
             browser.picture("options-without-key");
         }
     }
