@@ -77,6 +77,17 @@ public final class ClaimDecision {
     public record Later(long partitionId, Duration delay) {
     }
 
+    /** A claim that has met a payload which this node cannot decrypt. @param end the last offset that it keeps */
+    public record Cut(Claim claim, long end) {
+        /** Empty if that was its first message. */
+        public Optional<Claim> kept() {
+            return end < claim.start() ? Optional.empty()
+                : Optional.of(new Claim(claim.candidate(), claim.start(), end, claim.deliverFrom(), claim.attempt(), claim.leaseSeconds()));
+        }
+    }
+
+    /** How soon to look again where a payload cannot be decrypted: a node with the key may take it. */
+    public static final Duration UNREADABLE = Duration.ofSeconds(1);
     /** How soon to look again at a cursor that another transaction has locked. */
     public static final Duration BUSY = Duration.ofMillis(20);
 
@@ -93,6 +104,7 @@ public final class ClaimDecision {
     private final PopRequest request;
     private final List<Candidate> candidates = new ArrayList<>();
     private final List<Claim> claims = new ArrayList<>();
+    private final List<Cut> cuts = new ArrayList<>();
     private final List<Later> later = new ArrayList<>();
     private final List<Passed> passed = new ArrayList<>();
     private final List<Expired> expired = new ArrayList<>();
@@ -132,6 +144,20 @@ public final class ClaimDecision {
 
     public List<Later> later() {
         return later;
+    }
+
+    /** The claims that deliver less than was decided. Known once their messages are read. */
+    public List<Cut> cuts() {
+        return cuts;
+    }
+
+    Cut cut(Claim claim, long end) {
+        Cut cut = new Cut(claim, end);
+        cuts.add(cut);
+        if (cut.kept().isEmpty()) {
+            later.add(new Later(claim.partitionId(), UNREADABLE));
+        }
+        return cut;
     }
 
     /** Where the group goes on without a delivery. */

@@ -9,11 +9,13 @@ import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.security.PayloadCipher;
+import dev.lockstep.platform.security.PayloadCipher.Place;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.NullMarked;
@@ -56,23 +58,24 @@ public class ClaimedMessageRepository {
                 throw new ConcurrentChangeException("a message was cancelled while it was being claimed");
             }
             long partitionId = row.getLong("partition_id");
-            return message(row, row.getLong("ttl"), (id, payload) -> cipher.decryptJson(payload, claims.place(partitionId, id)));
+            return message(row, row.getLong("ttl"), (id, payload) -> cipher.decryptForConsumer(payload, claims.place(partitionId, id)));
         }, claims.batches());
     }
 
     /** Adds the statement that reads single messages. */
     public Rows<MessageRow> read(Pipeline pipeline, Candidate partition, List<Long> offsets) {
         return offsets.isEmpty() ? Rows.none() : pipeline.query(OF_OFFSETS, row -> message(row, row.getLong("ttl"), (id, payload) ->
-                cipher.decryptJson(payload, new PayloadCipher.Place(partition.tenant(), partition.queue(), partition.partition(), id))),
+                cipher.decryptForConsumer(payload, new Place(partition.tenant(), partition.queue(), partition.partition(), id))),
             SqlArray.bigints(offsets), partition.partitionId());
     }
 
     /** @param decrypt for the payload of an encrypted message, by its id */
-    public static MessageRow message(ResultSet row, long ttlMillis, BiFunction<UUID, String, String> decrypt) throws SQLException {
+    public static MessageRow message(ResultSet row, long ttlMillis, BiFunction<UUID, String, Optional<String>> decrypt)
+            throws SQLException {
         UUID id = Columns.uuid(row, "message_id");
         String stored = row.getString("payload");
         return new MessageRow(row.getLong("partition_id"), row.getLong("message_offset"), id, row.getString("transaction_id"),
-            row.getBoolean("encrypted") ? decrypt.apply(id, stored) : stored, Columns.instant(row, "created_at"),
+            row.getBoolean("encrypted") ? decrypt.apply(id, stored).orElse(null) : stored, Columns.instant(row, "created_at"),
             AttributesRepository.read(row), ttlMillis);
     }
 }

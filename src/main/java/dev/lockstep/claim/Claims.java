@@ -1,11 +1,13 @@
 package dev.lockstep.claim;
 
 import dev.lockstep.cursor.CursorKey;
+import dev.lockstep.cursor.CursorWriteRepository;
 import dev.lockstep.cursor.CursorWrites.Move;
 import dev.lockstep.cursor.CursorWrites.NewCursor;
 import dev.lockstep.cursor.CursorWrites.NewLease;
 import dev.lockstep.cursor.LeaseId;
 import dev.lockstep.message.MessageAttributes;
+import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.security.PayloadCipher;
 import dev.lockstep.platform.trace.TraceContext;
@@ -13,15 +15,22 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The claims of several pops of one kind, for common statements. Each pop has a lease of its own. */
 public final class Claims {
-    /** A message of a claimed batch, as it is stored. */
+    /** A message of a claimed batch. It has a payload only if it {@link #isReadable}. */
     public record MessageRow(long partitionId, long offset, UUID id, String transactionId, String payload, Instant createdAt,
                       MessageAttributes attributes, long ttlMillis) {
+        /** False if no key of this node opens its payload. */
+        public boolean isReadable() {
+            return payload != null;
+        }
+
         public PoppedMessage popped(String queue, String partition, int attempt, int failures, String leaseId, String group) {
             return popped(queue, partition, attempt, failures, leaseId, group, -1);
         }
@@ -29,8 +38,8 @@ public final class Claims {
         private PoppedMessage popped(String queue, String partition, int attempt, int failures, String leaseId, String group,
             long previous) {
             TraceContext trace = attributes.trace();
-            return new PoppedMessage(id, transactionId, attributes.traceId(), payload, attributes.producerSub(), createdAt,
-                Long.toString(partitionId), partition, queue, leaseId, group, attempt, offset,
+            return new PoppedMessage(id, transactionId, attributes.traceId(), Objects.requireNonNull(payload), attributes.producerSub(),
+                createdAt, Long.toString(partitionId), partition, queue, leaseId, group, attempt, offset,
                 trace == null ? null : trace.traceparent(), trace == null ? null : trace.tracestate(), attributes.headers(), previous,
                 failures, ttlMillis);
         }
@@ -52,7 +61,8 @@ public final class Claims {
 
         Delivery delivery(Map<Long, List<MessageRow>> byPartition) {
             PopRequest request = decision.request();
-            List<Claim> kept = decision.claims().stream().filter(claim -> byPartition.containsKey(claim.partitionId())).toList();
+            List<Claim> kept = decision.claims().stream().filter(claim -> byPartition.containsKey(claim.partitionId()))
+                .flatMap(claim -> readablePart(claim, byPartition.get(claim.partitionId())).stream()).toList();
             if (kept.isEmpty()) {
                 return Delivery.nothing(decision);
             }
@@ -60,13 +70,23 @@ public final class Claims {
             List<PoppedMessage> messages = new ArrayList<>();
             for (Claim claim : kept) {
                 long previous = -1;
-                for (MessageRow row : byPartition.get(claim.partitionId())) {
+                for (MessageRow row : readable(byPartition.get(claim.partitionId()))) {
                     messages.add(row.popped(claim.candidate().queue(), claim.candidate().partition(), claim.attempt(),
                         claim.candidate().failuresAt(claim.start()), leaseId, request.group(), previous));
                     previous = row.offset();
                 }
             }
             return new Delivery(messages, kept, decision, request.autoAck() ? null : lease.token(), leaseId);
+        }
+
+        private Optional<Claim> readablePart(Claim claim, List<MessageRow> rows) {
+            List<MessageRow> readable = readable(rows);
+            return readable.size() == rows.size() ? Optional.of(claim)
+                : decision.cut(claim, readable.isEmpty() ? claim.start() - 1 : readable.get(readable.size() - 1).offset()).kept();
+        }
+
+        private static List<MessageRow> readable(List<MessageRow> rows) {
+            return rows.stream().takeWhile(MessageRow::isReadable).toList();
         }
     }
 
@@ -132,6 +152,26 @@ public final class Claims {
             return settlesAtOnce() ? new NewCursor(cursor(claim), claim.end(), null, claim.end() - claim.start() + 1, null, start)
                 : new NewCursor(cursor(claim), claim.start() - 1, null, 0, lease(leased, false), start);
         }).toList();
+    }
+
+    /** Adds the statements that give back what the {@link #deliveries} could not decrypt. Returns whether there are any. */
+    boolean giveBackUnreadable(Pipeline pipeline) {
+        pops.forEach(pop -> pop.decision().cuts().forEach(cut -> giveBack(pipeline, cut, pop.lease().token())));
+        return pops.stream().anyMatch(pop -> !pop.decision().cuts().isEmpty());
+    }
+
+    private void giveBack(Pipeline pipeline, ClaimDecision.Cut cut, UUID token) {
+        Claim claim = cut.claim();
+        long settledTooMany = settlesAtOnce() ? claim.end() - cut.end() : 0;
+        Move back = Move.to(cursor(claim), cut.end(), -settledTooMany);
+        if (cut.kept().isEmpty()) {
+            Candidate before = claim.candidate();
+            CursorWriteRepository.unclaim(pipeline, back, before.attemptOffset(), before.attemptCount(), before.failuresAt(claim.start()));
+        } else if (settlesAtOnce()) {
+            CursorWriteRepository.move(pipeline, List.of(back));
+        } else {
+            CursorWriteRepository.lease(pipeline, List.of(lease(new LeasedClaim(cut.kept().get(), token), false)));
+        }
     }
 
     private Stream<LeasedClaim> of(boolean hasCursor) {

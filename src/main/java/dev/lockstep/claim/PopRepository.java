@@ -70,13 +70,17 @@ public class PopRepository extends PipelineRepository {
         LimitRepository.write(pipeline, allowances.values());
         run(pipeline);
         List<Delivery> delivered = deliveries.get();
+        Pipeline correction = new Pipeline();
+        if (claims.giveBackUnreadable(correction)) {
+            run(correction);
+        }
         if (!allowances.isEmpty()) {
             refundLost(delivered, allowances);
         }
         return delivered;
     }
 
-    /** A claim may lose its messages to another pop or to retention. Its limit is still locked, so nobody has seen it charged. */
+    /** A claim may lose its messages to another pop, to retention or to a missing key. Its limit is still locked, so nobody knows. */
     private void refundLost(List<Delivery> deliveries, Map<Limits.Key, Allowance> allowances) {
         Set<Allowance> corrected = new HashSet<>();
         for (Delivery delivery : deliveries) {
@@ -115,7 +119,7 @@ public class PopRepository extends PipelineRepository {
     }
 
     /**
-     * Adds the statements of the claims.
+     * Adds the statements of the claims. If a decision has {@link ClaimDecision#cuts} afterwards, they have claimed too much.
      *
      * @param areHeld whether their leases last as long as this transaction
      */

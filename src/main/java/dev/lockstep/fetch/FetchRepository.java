@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /** Reads partitions by offset. Locks nothing, and no group notices it. */
@@ -107,8 +108,9 @@ public class FetchRepository extends PipelineRepository {
      *
      * @param queueId null if the queue does not exist. A partition that does not exist is an empty one
      * @param messages in order
+     * @param isCut whether they end before a payload that this node cannot decrypt
      */
-    record PartitionRead(Long queueId, long nextOffset, long logStart, List<Message> messages) {
+    record PartitionRead(Long queueId, long nextOffset, long logStart, List<Message> messages, boolean isCut) {
     }
 
     /**
@@ -151,10 +153,12 @@ public class FetchRepository extends PipelineRepository {
             int place = row.getInt("place") - 1;
             if (results[place] == null) {
                 results[place] = new PartitionRead(Columns.longOrNull(row, "queue_id"), row.getLong("next_offset"), row.getLong("log_start"),
-                    new ArrayList<>());
+                    new ArrayList<>(), false);
             }
-            if (row.getString("transaction_id") != null) {
-                results[place].messages().add(message(row, tenant, reads.get(place)));
+            PartitionRead found = results[place];
+            if (row.getString("transaction_id") != null && !found.isCut()) {
+                message(row, tenant, reads.get(place)).ifPresentOrElse(found.messages()::add, () -> results[place] =
+                    new PartitionRead(found.queueId(), found.nextOffset(), found.logStart(), found.messages(), true));
             }
             return null;
         }, parameters(tenant, reads, lastOffsets));
@@ -169,12 +173,12 @@ public class FetchRepository extends PipelineRepository {
             Math.max(1, MAX_MESSAGES / Math.max(1, reads.size()))};
     }
 
-    private Message message(ResultSet row, UUID tenant, Read read) throws SQLException {
+    private Optional<Message> message(ResultSet row, UUID tenant, Read read) throws SQLException {
         String stored = row.getString("payload");
-        String payload = row.getBoolean("encrypted") ? cipher.decryptJson(stored,
-            new PayloadCipher.Place(tenant, read.queue(), read.partition(), Columns.uuid(row, "message_id"))) : stored;
-        return new Message(row.getLong("message_offset"), row.getString("transaction_id"), payload, Columns.instant(row, "created_at"),
-            row.getString("headers"));
+        Optional<String> payload = row.getBoolean("encrypted") ? cipher.decryptForConsumer(stored,
+            new PayloadCipher.Place(tenant, read.queue(), read.partition(), Columns.uuid(row, "message_id"))) : Optional.of(stored);
+        return payload.isEmpty() ? Optional.empty() : Optional.of(new Message(row.getLong("message_offset"),
+            row.getString("transaction_id"), payload.get(), Columns.instant(row, "created_at"), row.getString("headers")));
     }
 
     /** Returns one result for each lookup, in order. */

@@ -45,6 +45,7 @@ import java.util.stream.IntStream;
 public class FetchResource {
     private static final String NO_QUEUE = "UNKNOWN_TOPIC_OR_PARTITION";
     private static final String NOT_IN_LOG = "OFFSET_OUT_OF_RANGE";
+    private static final String UNREADABLE = "UNREADABLE_PAYLOAD";
     private static final String BAD_CURSOR = "BAD_CURSOR";
 
     @Inject
@@ -76,10 +77,11 @@ public class FetchResource {
                    @JsonInclude(JsonInclude.Include.NON_NULL) String error) {
         static Fetched of(Read read, PartitionRead found) {
             boolean inLog = read.offset() >= found.logStart() && read.offset() <= found.nextOffset();
+            String error = !inLog ? NOT_IN_LOG : found.isCut() && found.messages().isEmpty() ? UNREADABLE : null;
             return new Fetched(read.queue(), read.partition(), found.messages().stream()
                 .map(message -> new Message(message.offset(), message.transactionId(), message.payload(),
                     WireTime.micros(message.createdAt()), message.headers()))
-                .toList(), found.nextOffset(), found.logStart(), found.queueId() == null ? NO_QUEUE : inLog ? null : NOT_IN_LOG);
+                .toList(), found.nextOffset(), found.logStart(), found.queueId() == null ? NO_QUEUE : error);
         }
     }
 

@@ -117,8 +117,9 @@ public class MatchCountRepository extends PipelineRepository {
     private Progress write(Outdated next) {
         verdicts.forgetBefore(next.place(), next.uselessEnd());
         long end = Math.min(next.end() - MAX_MESSAGES, next.first()) + MAX_MESSAGES;
-        MatchRun judged = matches.judge(next.place()).next(next.first(), end, MAX_MESSAGES, MAX_COST);
-        return judged.end() < next.end() ? Progress.UNFINISHED : Progress.DONE;
+        MatchRepository.Judge judge = matches.judge(next.place());
+        MatchRun judged = judge.next(next.first(), end, MAX_MESSAGES, MAX_COST);
+        return judged.end() < next.end() && !judge.lacksKey() ? Progress.UNFINISHED : Progress.DONE;
     }
 
     private static FilteredPartition place(ResultSet row) throws SQLException {

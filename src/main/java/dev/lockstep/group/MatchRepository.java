@@ -10,7 +10,6 @@ import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.security.PayloadCipher;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -77,6 +77,8 @@ public class MatchRepository extends PipelineRepository {
         private final FilteredPartition place;
         private final MessageFilter current;
         private final NavigableMap<Instant, MessageFilter> former = new TreeMap<>();
+        /** These count as matches, so that no group passes them, but a node with the key may judge otherwise. */
+        private final NavigableSet<Long> unreadable = new TreeSet<>();
         private long cost;
 
         private Judge(FilteredPartition place) {
@@ -87,6 +89,11 @@ public class MatchRepository extends PipelineRepository {
         /** The work so far, about in bytes. */
         public long cost() {
             return cost;
+        }
+
+        /** Whether it has met a message whose verdict depends on a payload that this node cannot decrypt. */
+        boolean lacksKey() {
+            return !unreadable.isEmpty();
         }
 
         /**
@@ -118,9 +125,11 @@ public class MatchRepository extends PipelineRepository {
                     hasTurn = true;
                 } else if (run.end() == at) {
                     run = read(at, end, wanted - found.size(), maxCost);
-                    if (records) {
-                        verdicts.add(place, at, run);
+                    MatchRun certain = run.before(Objects.requireNonNullElse(unreadable.ceiling(at), run.end()));
+                    if (records && certain.end() > at) {
+                        verdicts.add(place, at, certain);
                     }
+                    records &= certain.end() == run.end();
                 }
                 found.addAll(run.offsets());
                 at = run.end();
@@ -191,8 +200,13 @@ public class MatchRepository extends PipelineRepository {
             }
             Map.Entry<Instant, MessageFilter> earlier = former.isEmpty() ? null : former.higherEntry(Columns.instant(row, "pushed_at"));
             MessageFilter filter = earlier == null ? current : earlier.getValue();
-            return filter.matches(new MessageFilter.Subject(place.queue(), place.partition(), row.getString("transaction_id"),
-                MessageHeaders.ofText(row.getString("headers")), payload(row)));
+            String payload = payload(row);
+            boolean matches = filter.matches(new MessageFilter.Subject(place.queue(), place.partition(), row.getString("transaction_id"),
+                MessageHeaders.ofText(row.getString("headers")), payload));
+            if (matches && payload == null && filter.readsPayload()) {
+                unreadable.add(row.getLong("message_offset"));
+            }
+            return matches;
         }
 
         private @Nullable String payload(ResultSet row) throws SQLException {
@@ -201,8 +215,8 @@ public class MatchRepository extends PipelineRepository {
                 return stored;
             }
             UUID id = Columns.uuid(row, "message_id");
-            return cipher.decrypt(stored, new PayloadCipher.Place(place.tenant(), place.queue(), place.partition(), id))
-                .map(bytes -> new String(bytes, StandardCharsets.UTF_8)).orElse(null);
+            return cipher.decryptForConsumer(stored, new PayloadCipher.Place(place.tenant(), place.queue(), place.partition(), id))
+                .orElse(null);
         }
     }
 }

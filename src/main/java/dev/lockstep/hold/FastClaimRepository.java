@@ -44,6 +44,20 @@ public class FastClaimRepository extends PipelineRepository {
         from lockstep.take_next_message(?, ?::tid, ?::xid, ?, ?, ?::bigint)
         where message_offset is not null""";
 
+    /** The outcome of a fast claim. */
+    sealed interface Next {
+    }
+
+    record Held(HeldMessage message) implements Next {
+    }
+
+    enum NotHeld implements Next {
+        /** The general claim has to look, and must follow. */
+        UNDECIDED,
+        /** No key of this node opens the message. The transaction must be rolled back. */
+        UNREADABLE
+    }
+
     @Inject
     private PayloadCipher cipher;
     @Inject
@@ -56,15 +70,15 @@ public class FastClaimRepository extends PipelineRepository {
         return KNOWN_OPTIONS.containsAll(options);
     }
 
-    /** Holds the next message of a partition until this transaction ends. Empty if the general claim has to look, which must follow. */
-    Optional<HeldMessage> holdNext(UUID tenant, String queue, String group, long partitionId) {
+    /** Holds the next message of a partition until this transaction ends. */
+    Next holdNext(UUID tenant, String queue, String group, long partitionId) {
         if (!planner.makesSettings()) {
-            return Optional.empty();
+            return NotHeld.UNDECIDED;
         }
         Optional<Version> version = queues.lastSeen(tenant, queue).filter(seen -> knows(seen.setOptions()))
             .filter(seen -> seen.retentionSeconds() == null || seen.retentionSeconds() > AGING_SECONDS);
-        Optional<HeldMessage> held = version.flatMap(seen -> take(tenant, queue, seen, new CursorKey(partitionId, group)));
-        if (held.isPresent()) {
+        Next held = version.map(seen -> take(tenant, queue, seen, new CursorKey(partitionId, group))).orElse(NotHeld.UNDECIDED);
+        if (held != NotHeld.UNDECIDED) {
             planner.share();
         } else {
             Pipeline beforeGeneralClaim = new Pipeline();
@@ -75,25 +89,27 @@ public class FastClaimRepository extends PipelineRepository {
         return held;
     }
 
-    private Optional<HeldMessage> take(UUID tenant, String queue, Version version, CursorKey cursor) {
+    private Next take(UUID tenant, String queue, Version version, CursorKey cursor) {
         LeaseId lease = LeaseId.of(List.of(cursor.partitionId()));
         Long retention = version.retentionSeconds();
         Pipeline pipeline = new Pipeline();
         Supplier<DatabaseSession> beforeHandler = sessions.sessionBeforeHandler(pipeline);
-        Rows<HeldMessage.Taken> held = pipeline.call(TAKE_NEXT, row -> {
+        Rows<Optional<HeldMessage.Taken>> held = pipeline.call(TAKE_NEXT, row -> {
             String partition = row.getString("partition");
             // the message does not wait, so its time to live is not needed
             MessageRow message = ClaimedMessageRepository.message(row, 0,
-                (id, payload) -> cipher.decryptJson(payload, new PayloadCipher.Place(tenant, queue, partition, id)));
+                (id, payload) -> cipher.decryptForConsumer(payload, new PayloadCipher.Place(tenant, queue, partition, id)));
             long offset = message.offset();
-            return new HeldMessage.Taken(message.popped(queue, partition, 1, 0, lease.text(), cursor.group()), cursor,
-                lease.token(), offset - 1, offset, row.getLong("next_offset") - offset - 1);
+            return !message.isReadable() ? Optional.empty()
+                : Optional.of(new HeldMessage.Taken(message.popped(queue, partition, 1, 0, lease.text(), cursor.group()), cursor,
+                    lease.token(), offset - 1, offset, row.getLong("next_offset") - offset - 1));
         }, cursor.partitionId(), version.queueId(), version.place(), version.writer(), cursor.partitionId(), cursor.group(),
             retention == null ? null : Long.toString(retention - AGING_SECONDS));
         pipeline.command(HeldRepository.GUARD);
         pipeline.command(HeldRepository.SAVEPOINT);
         run(pipeline);
         DatabaseSession session = beforeHandler.get();
-        return held.first().map(taken -> new HeldMessage.Locked(taken, session, true, null));
+        return held.first().map(read -> read.<Next>map(taken -> new Held(new HeldMessage.Locked(taken, session, true, null)))
+            .orElse(NotHeld.UNREADABLE)).orElse(NotHeld.UNDECIDED);
     }
 }

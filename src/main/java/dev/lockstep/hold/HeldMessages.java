@@ -13,6 +13,9 @@ import dev.lockstep.claim.PopTarget;
 import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.cursor.CursorLockRepository;
 import dev.lockstep.cursor.CursorWriteRepository;
+import dev.lockstep.hold.FastClaimRepository.Held;
+import dev.lockstep.hold.FastClaimRepository.Next;
+import dev.lockstep.hold.FastClaimRepository.NotHeld;
 import dev.lockstep.hold.HandlerQueue.Found;
 import dev.lockstep.hold.HeldRepository.DatabaseSession;
 import dev.lockstep.platform.database.BeforeCommit;
@@ -71,14 +74,14 @@ public class HeldMessages {
      *
      * @param most how many, unless the queue counts crashes
      * @return empty if they must be leased first. No other transaction sees this claim, so limits would not count it; and a crash of the
-     *     server undoes it, so {@code maxDeliveries} would not count that
+     *     server undoes it, so {@code maxDeliveries} would not count that. Only a lease stops before a payload that cannot be decrypted
      */
     public Optional<Found> lock(HandlerQueue queue, long partitionId, int most) {
         PopRequest request = queue.request().withBatch(most);
-        Optional<HeldMessage> next = most == 1 && request.where() == null
-            ? fast.holdNext(Caller.DEFAULT_TENANT, queue.name(), request.group(), partitionId) : Optional.empty();
-        if (next.isPresent()) {
-            return Optional.of(new Found(List.of(next.get()), Recheck.ON_EVENT));
+        Next next = most == 1 && request.where() == null
+            ? fast.holdNext(Caller.DEFAULT_TENANT, queue.name(), request.group(), partitionId) : NotHeld.UNDECIDED;
+        if (next != NotHeld.UNDECIDED) {
+            return next instanceof Held one ? Optional.of(new Found(List.of(one.message()), Recheck.ON_EVENT)) : Optional.empty();
         }
         Supplier<Candidates> load = () -> partitions.lockById(Caller.DEFAULT_TENANT, List.of(request), List.of(partitionId));
         MessageSkipper.Skipped skipped = skipper.skip(load.get(), List.of(request), load);
@@ -95,7 +98,11 @@ public class HeldMessages {
         Instant claimingSince = skipped.candidates().now().minusNanos(System.nanoTime() - startedAt);
         boolean mustLease = decision.shared() != null
             || decision.claims().stream().anyMatch(claim -> claim.candidate().limits() != null || claim.isSuspect(claimingSince));
-        return mustLease ? Optional.empty() : Optional.of(write(queue, partitionId, decision));
+        if (mustLease) {
+            return Optional.empty();
+        }
+        Found found = write(queue, partitionId, decision);
+        return decision.cuts().isEmpty() ? Optional.of(found) : Optional.empty();
     }
 
     private Found write(HandlerQueue queue, long partitionId, ClaimDecision decision) {

@@ -1,5 +1,6 @@
 package dev.lockstep.ready;
 
+import dev.lockstep.claim.ClaimDecision;
 import dev.lockstep.limit.Uptime;
 import dev.lockstep.ready.RoundRobin.Partition;
 import dev.lockstep.ready.RoundRobin.State;
@@ -28,6 +29,7 @@ final class KnownPartitions {
 
     /** Longer than a pop looks at a partition, which is idle meanwhile. */
     private static final Duration KEEP_IDLE = Duration.ofMinutes(1);
+    private static final Duration MAX_REST = Duration.ofMinutes(1);
     private static final Set<State> READY_OR_HELD_BACK = EnumSet.of(State.READY, State.PAUSED, State.LIMITED);
 
     /** Which partitions are paused for a group, as this node knows it. */
@@ -174,6 +176,7 @@ final class KnownPartitions {
     /** Adds a partition that may have messages to claim now. */
     void add(Partition partition) {
         partition.reportedAt = Uptime.now();
+        partition.restsUntil = NEVER;
         switch (partition.state) {
             case IDLE, LATER, LIMITED -> move(partition, State.READY);
             case HELD -> partition.state = State.HELD_AND_READY;
@@ -196,7 +199,17 @@ final class KnownPartitions {
         }
     }
 
-    private void postpone(Partition partition, Duration delay) {
+    /** This node cannot decrypt the next message. The partition has had its turn, and rests the longer, the longer that has been so. */
+    void rest(Partition partition) {
+        long now = Uptime.now();
+        partition.unreadableSince = partition.unreadableSince == NEVER ? now : partition.unreadableSince;
+        partition.restsUntil = now + Math.min(now - partition.unreadableSince + ClaimDecision.UNREADABLE.toNanos(), MAX_REST.toNanos());
+        serve(partition, now);
+    }
+
+    private void postpone(Partition partition, Duration asked) {
+        Duration rest = partition.restsUntil == NEVER ? asked : Duration.ofNanos(partition.restsUntil - Uptime.now());
+        Duration delay = rest.compareTo(asked) > 0 ? rest : asked;
         if (delay.isNegative() || delay.isZero()) {
             move(partition, State.READY);
         } else {

@@ -358,7 +358,7 @@ public final class ReadinessIndex {
 
         /** Learns from an attempt. If it got nothing of what it chose, the pop may have what it left for that. */
         public void learn(ClaimDecision decision) {
-            left += decision.denied().isEmpty() && decision.shared() == null ? 0 : decision.untouched().size();
+            left += decision.denied().isEmpty() && decision.cuts().isEmpty() && decision.shared() == null ? 0 : decision.untouched().size();
             left += decision.unscanned() + (decision.sharesMore() ? 1 : 0);
         }
     }

@@ -160,11 +160,14 @@ final class Reports {
         decision.allowances().forEach(allowance -> gates.learn(allowance, settled).forEach(partitions::add));
         decision.untouched().forEach(this::add);
         decision.denied().forEach(this::add);
+        decision.cuts().stream().filter(cut -> cut.kept().isEmpty())
+            .forEach(cut -> partitions.rest(partitions.get(cut.claim().partitionId())));
         decision.later().forEach(other -> addLater(other.partitionId(), other.delay()));
         learnLeases(delivery, settled);
         for (Claim claim : delivery.claims()) {
             Partition partition = partitions.get(claim.partitionId());
             gates.goOn(partition);
+            partition.unreadableSince = KnownPartitions.NEVER;
             partitions.serve(partition, Uptime.now());
             if (decision.shared() != null) {
                 continue;

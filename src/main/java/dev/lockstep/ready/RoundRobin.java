@@ -52,6 +52,10 @@ final class RoundRobin {
         long servedAt;
         boolean served;
         long dueAt;
+        /** Since when this node cannot decrypt its next message. */
+        long unreadableSince = KnownPartitions.NEVER;
+        /** Until then only an event makes it ready. */
+        long restsUntil = KnownPartitions.NEVER;
         /** When its state was set last. */
         long movedAt = Uptime.now();
 

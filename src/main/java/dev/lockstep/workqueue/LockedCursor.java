@@ -45,18 +45,17 @@ record LockedCursor(HandOutDecision.State state, boolean hasDue, long end, @Null
             .orElse(state.readTo().get(Item.USUAL_PRIORITY) + 1);
     }
 
-    /** Of the messages with a priority that are not open yet. */
-    List<Long> offsetsWithPriority() {
-        return state.items().stream().filter(item -> item.source() != Item.Source.OPEN && !item.isFreshAndUsual()).map(Item::offset)
-            .toList();
+    /** Of the messages that a filter has to judge out of their order: mostly those with a priority that are not open yet. */
+    List<Long> offsetsToJudge() {
+        return state.items().stream().filter(item -> !item.hasMatched() && !item.isFreshAndUsual()).map(Item::offset).toList();
     }
 
-    /** The same for a group that wants only some of the {@link #offsetsWithPriority}, and has its own page of the default priority. */
+    /** The same for a group that wants only some of the {@link #offsetsToJudge}, and has its own page of the default priority. */
     LockedCursor matching(Set<Long> offsets, UsualPage usual) {
         List<Long> readTo = new ArrayList<>(state.readTo());
         readTo.set(Item.USUAL_PRIORITY, usual.readTo());
         return with(readTo, Stream.concat(usual.items().stream(), state.items().stream().filter(item -> !item.isFreshAndUsual())
-            .map(item -> item.source() == Item.Source.OPEN || offsets.contains(item.offset()) ? item : item.unwanted())).toList());
+            .map(item -> item.hasMatched() || offsets.contains(item.offset()) ? item : item.unwanted())).toList());
     }
 
     LockedCursor with(List<Long> readTo, List<Item> items) {

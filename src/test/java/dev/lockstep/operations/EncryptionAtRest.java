@@ -73,7 +73,7 @@ interface EncryptionAtRest extends OperatedServer {
         database().execute("update lockstep.message set payload = (select payload from lockstep.message where partition_id = ?) where partition_id = ?",
             partitionId(secret, "p"), partitionId(own, "p"));
 
-        assertSealed(payloads(own).get(0));
+        assertEquals(List.of(), payloads(own));
         assertEquals(List.of(Json.write(SECRET)), payloads(secret));
     }
 

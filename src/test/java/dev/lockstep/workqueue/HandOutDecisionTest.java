@@ -20,7 +20,7 @@ class HandOutDecisionTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
     private static Item item(Source source, long offset, int priority, long dueInSeconds) {
-        return new Item(source, Item.Kind.FRESH, offset, priority, NOW.plusSeconds(dueInSeconds), true, false, 488, "", 0, 0, null);
+        return new Item(source, Item.Kind.FRESH, offset, priority, NOW.plusSeconds(dueInSeconds), true, false, 488, "", 0, 0, null, false);
     }
 
     private static HandOutDecision upTo(long end, Item... items) {
@@ -58,7 +58,7 @@ class HandOutDecisionTest {
     @Test
     void aFreshJobWaitsForReturnedOnesBehindAPageThatHasExpired() {
         Stream<Item> expired = IntStream.range(0, 9)
-            .mapToObj(offset -> new Item(Source.OPEN, Item.Kind.RETURNED, offset, 7, NOW, true, true, 488, "", 1, 0, null));
+            .mapToObj(offset -> new Item(Source.OPEN, Item.Kind.RETURNED, offset, 7, NOW, true, true, 488, "", 1, 0, null, false));
         Item[] items = Stream.concat(expired, Stream.of(item(Source.OPEN, 10, 7, -60))).toArray(Item[]::new);
         assertEquals(List.of(), take(upTo(10, items), 1, 9000));
     }

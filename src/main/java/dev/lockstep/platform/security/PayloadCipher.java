@@ -3,12 +3,11 @@ package dev.lockstep.platform.security;
 import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
-import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.FailureLog;
 import dev.lockstep.platform.error.MissingKeyRefusal;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.json.CallMemory;
-import dev.lockstep.platform.json.JsonBody;
+import dev.lockstep.platform.json.PayloadText;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
@@ -162,18 +161,13 @@ public class PayloadCipher {
         return unreadable.of(tenant);
     }
 
-    /** Decrypts a stored payload to JSON text. Returns the stored text if it does not decrypt to JSON. */
-    public String decryptJson(String stored, Place place) {
-        return decrypt(stored, place).filter(PayloadCipher::isJson).map(json -> new String(json, StandardCharsets.UTF_8)).orElse(stored);
+    /** What a consumer gets of a stored payload: JSON text, or nothing if it does not {@link #decrypt}. */
+    public Optional<String> decryptForConsumer(String stored, Place place) {
+        return decrypt(stored, place).map(PayloadText::of);
     }
 
-    /** The payload of a timer may be any bytes. */
-    private static boolean isJson(byte[] payload) {
-        try {
-            JsonBody.parse(payload, 0, ErrorCode.BAD_REQUEST);
-            return true;
-        } catch (Refusal e) {
-            return false;
-        }
+    /** The same for those who only browse, and are shown the envelope if it does not decrypt. */
+    public String decryptJson(String stored, Place place) {
+        return decryptForConsumer(stored, place).orElse(stored);
     }
 }

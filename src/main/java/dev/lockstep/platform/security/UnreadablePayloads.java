@@ -30,7 +30,7 @@ final class UnreadablePayloads {
     }
 
     synchronized void add(UUID tenant, String name, UUID messageId, String reason) {
-        String text = "Message " + messageId + " is handed out encrypted. " + reason;
+        String text = "Message " + messageId + " cannot be decrypted, so this node does not deliver it. " + reason;
         log.add("tenant " + tenant + ", queue " + name + ". " + text, null);
         Queue queue = new Queue(tenant, name);
         latest.remove(queue);

@@ -121,11 +121,11 @@ class PayloadCipherTest {
     }
 
     @Test
-    void returnsTheStoredTextOfAPayloadThatIsNotJson() {
+    void returnsAPayloadThatIsNotJsonAsAString() {
         PayloadCipher cipher = with(KEY);
         String stored = encrypted(cipher, "no json");
 
-        assertEquals(stored, cipher.decryptJson(stored, PLACE));
+        assertEquals("\"no json\"", cipher.decryptJson(stored, PLACE));
         assertArrayEquals("no json".getBytes(StandardCharsets.UTF_8), cipher.decrypt(stored, PLACE).orElseThrow());
     }
 

@@ -39,6 +39,8 @@ import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two servers on one database: each learns what commits on the other, and together they do nothing twice. */
 @TestMethodOrder(OrderAnnotation.class)
@@ -170,8 +172,10 @@ class TwoNodesIT {
     @Test
     @Order(4)
     void aMessageThatCrashesConsumersOfBothNodesBecomesADeadLetter() {
-        here.http().post("/api/v1/configure", Map.of("queue", "deadly", "options", Map.of("maxDeliveries", 2, "encryptionEnabled", true)));
+        here.http().post("/api/v1/configure", Map.of("queue", "deadly", "options", Map.of("maxDeliveries", 2)));
+        // in plain text, so that the node without the key delivers it too
         push("deadly", "poison");
+        here.http().post("/api/v1/configure", Map.of("queue", "deadly", "options", Map.of("encryptionEnabled", true)));
         push("deadly", "harmless");
         String pop = "/api/v1/pop/queue/deadly?batch=1&leaseSeconds=1&wait=true&timeout=30000";
         assertEquals("poison", here.http().get(pop).json().at("/messages/0/data").asText());
@@ -182,8 +186,9 @@ class TwoNodesIT {
         // an ack needs no key
         assertEquals(200, new Broker(there.http()).ack(harmless, "dlq").status());
         assertEquals(List.of("harmless", "poison"), here.http().get("/api/v1/dlq?queue=deadly").json().findValuesAsText("data"));
-        assertEquals("2", text("select count(*)::text from lockstep.dead_letter d join lockstep.queue q on q.id = d.queue_id"
-            + " where q.name = 'deadly' and d.payload like '%authTag%'"));
+        Awaitility.await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertEquals("2", text("select count(*)::text"
+            + " from lockstep.dead_letter d join lockstep.queue q on q.id = d.queue_id"
+            + " where q.name = 'deadly' and d.payload like '%authTag%'")));
     }
 
     private static void push(String queue, Object payload) {
@@ -214,16 +219,28 @@ class TwoNodesIT {
     /** It refuses queues that ask for encryption, because it must and cannot encrypt. */
     @Test
     @Order(6)
-    void aNodeWithoutTheKeyReturnsPayloadsAsTheyAreStored() {
+    void aNodeWithoutTheKeyDeliversNoEncryptedPayload() {
         Map<String, Object> encrypting = Map.of("queue", "sealed", "options", Map.of("encryptionEnabled", true));
         assertEquals(200, here.http().post("/api/v1/configure", encrypting).status());
         push("sealed", "secret");
 
-        JsonNode stored = new Broker(there.http()).drain("sealed").get(0).get("data");
-        assertTrue(stored.has("encrypted") && stored.has("iv") && stored.has("authTag"), stored.toString());
+        assertEquals(List.of(), new Broker(there.http()).drain("sealed"));
         assertFalse(there.http().post("/api/v1/configure", encrypting).json().get("encryptionActive").asBoolean());
         assertEquals(200, there.http().post("/api/v1/configure", Map.of("queue", "sealed", "options", Map.of("encryptionEnabled", false))).status());
         assertEquals("secret", new Broker(here.http()).drain("sealed").get(0).get("data").asText());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @Order(6)
+    void whatANodeWithoutTheKeyHasMetIsDeliveredByTheOtherAtOnce(boolean isOrdered) {
+        String queue = Broker.unique("left");
+        here.http().post("/api/v1/configure", Map.of("queue", queue, "options", Map.of("ordered", isOrdered, "encryptionEnabled", true)));
+        push(queue, "secret");
+        assertEquals(204, new Broker(there.http()).pop(queue, "wait=true&timeout=500").status());
+
+        JsonNode message = Broker.messages(new Broker(here.http()).pop(queue, "")).get(0);
+        assertEquals("secret 1", message.get("data").asText() + " " + message.get("deliveryAttempt"));
     }
 
     /** One node is killed while schedules run and consumers work, then the other, so that for some seconds there is none. */
