@@ -24,7 +24,7 @@ import java.util.stream.LongStream;
 
 /** Runs the histories of some seeds side by side, and describes those that fail. docs/contributing.md has the properties. */
 final class Histories {
-    private static final boolean LONG = Boolean.getBoolean("model.long");
+    static final boolean LONG = Boolean.getBoolean("model.long");
     private static final Long SEED = Long.getLong("model.seed");
     static final int STEPS = Integer.getInteger("model.steps", LONG ? 200 : 80);
     private static final boolean SHRINKS = Boolean.getBoolean("model.shrink");

@@ -40,8 +40,22 @@ final class Popper {
         String partition = history.anyPartition();
         int batch = dice.of(1, 1, 1, 2, 3, 10);
         boolean autoAck = dice.percent(8);
+        // only in long runs, because the alert about the key stays for an hour, and other tests share the server
+        if (Histories.LONG && !partition.equals(Model.DEFAULT) && !history.queue.wire.isFaulty() && !history.isBeside()) {
+            popWithoutKey(group, partition, batch, dice.percent(30));
+        }
         // the model follows each set of messages that the pop may lose
         pop(group, partition, autoAck && history.queue.wire.isFaulty() ? Math.min(batch, 2) : batch, autoAck);
+    }
+
+    /** A node that cannot decrypt an ordered partition delivers nothing of it, and uses no attempt. */
+    private void popWithoutKey(String group, String partition, int batch, boolean autoAck) {
+        history.queue.markEncrypted(partition, true);
+        JsonNode answer = new PopCall(history, group, List.of(partition), 0).get("/partition/" + partition,
+            fields("consumerGroup", named(group), "batch", batch, "autoAck", autoAck));
+        history.queue.markEncrypted(partition, false);
+        require(receive(group, answer, null, "pop " + batch + " of " + partition + " without the key").isEmpty(), "it got an envelope");
+        tell(List.of(), group, partition, PopRules::claimInVain);
     }
 
     private List<Delivery> pop(String group, String partition, int batch, boolean autoAck) {

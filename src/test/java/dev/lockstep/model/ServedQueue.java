@@ -254,6 +254,16 @@ final class ServedQueue implements AutoCloseable {
             + " join lockstep.message m on m.partition_id = p.id where q.name = ? order by message_offset", reports);
     }
 
+    /** No key opens plain text that is marked as encrypted. A pop may make dead letters of it meanwhile. */
+    void markEncrypted(String partition, boolean isEncrypted) {
+        String ofPartition = " set encrypted = " + isEncrypted + " where partition_id = (select id from lockstep.partition"
+            + " where queue_id = " + id + " and name = ?)";
+        rows("update lockstep.message" + ofPartition, partition);
+        if (!isEncrypted) {
+            rows("update lockstep.dead_letter" + ofPartition + " and encrypted", partition);
+        }
+    }
+
     private List<String> column(String sql, String... values) {
         return rows(sql, values).stream().map(row -> row.get(0)).toList();
     }

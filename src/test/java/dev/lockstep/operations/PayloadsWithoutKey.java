@@ -105,6 +105,20 @@ interface PayloadsWithoutKey extends OperatedServer {
     }
 
     @Test
+    default void aWorkQueueThatIsOrderedAgainStopsBeforeIt() {
+        String queue = sealedQueue(Map.of("ordered", false));
+        push(queue, "Default", 0, 1, 2);
+        popped(queue, "batch=3").forEach(job -> broker().ack(job, "failed"));
+        loseKey(queue, "message_offset = 1");
+        configure(queue, Map.of("ordered", true));
+        assertEquals(List.of("0"), data(popped(queue, "autoAck=true&wait=true")));
+        assertEquals(List.of(), popped(queue + "/partition/Default", "autoAck=true"));
+
+        findKey(queue);
+        assertEquals(List.of("1"), data(popped(queue + "/partition/Default", "autoAck=true")));
+    }
+
+    @Test
     default void aRetryGetsPastThoseThatWerePassed() {
         String queue = sealedQueue(Map.of("ordered", false));
         push(queue, "Default", IntStream.range(0, 51).boxed().toArray());
@@ -173,7 +187,7 @@ interface PayloadsWithoutKey extends OperatedServer {
     @ValueSource(strings = {"scripted", "regular", "quiet-lists"})
     default void aHandlerWaitsForIt(String queue) {
         String partition = Broker.unique("p");
-        Map<String, Object> script = Map.of("attempts", List.of(List.of("ok")));
+        Map<String, Object> script = Map.of("attempts", List.of(List.of("completed")));
         String mark = "update lockstep.message set encrypted = ? where message_offset = 2 and partition_id = ?";
         maintain("/pop", true);
         try {
