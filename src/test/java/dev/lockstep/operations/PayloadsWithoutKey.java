@@ -80,6 +80,36 @@ interface PayloadsWithoutKey extends OperatedServer {
     }
 
     @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    default void aStepThatPopsBehindItsAckKeepsTheAck(boolean isOrdered) {
+        String queue = sealedQueue(Map.of("ordered", isOrdered));
+        push(queue, "Default", 0, 1);
+        loseKey(queue, "message_offset = 1");
+        JsonNode step = broker().commit(new StepRequest().ack(popped(queue, "batch=1").get(0)).pop(queue, "g")).json();
+        assertTrue(step.get("success").asBoolean(), step.toString());
+        assertEquals(List.of(), step.findValues("data"));
+
+        findKey(queue);
+        List<JsonNode> rest = popped(queue, "batch=10&wait=true");
+        assertEquals(List.of("1"), data(rest));
+        assertEquals(1, rest.get(0).get("deliveryAttempt").asInt());
+    }
+
+    @Test
+    default void aSkipLetsThePartitionGoOnAtOnce() {
+        String queue = sealedQueue(Map.of());
+        broker().push(queue, "p", "lost", 0);
+        push(queue, "p", 1);
+        loseKey(queue, "message_offset = 0");
+        // long enough for the node to look only every few seconds
+        assertEquals(List.of(), popped(queue, "wait=true&timeout=3500"));
+
+        assertOk(server().http().post("/api/v1/resources/partitions/" + partitionId(queue, "p") + "/skip",
+            Map.of("consumerGroup", "g", "transactionId", "lost")));
+        assertEquals(List.of("1"), data(popped(queue, "")));
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"", "autoAck=true&", "where=data%20exists&"})
     default void aWorkQueuePassesIt(String options) {
         String queue = sealedQueue(Map.of("ordered", false, "maxDeliveries", 1, "maxLeased", 1000));
@@ -198,7 +228,8 @@ interface PayloadsWithoutKey extends OperatedServer {
         }
         awaitTold(queue, database().text("select message_id::text from lockstep.message where encrypted and partition_id = ?",
             partitionId(queue, partition)));
-        eventually().atMost(Duration.ofSeconds(15)).during(Duration.ofMillis(500)).untilAsserted(() -> assertEquals(2, broker().position("workers", queue, partition)));
+        eventually().atMost(Duration.ofSeconds(15)).during(Duration.ofMillis(500))
+            .untilAsserted(() -> assertEquals(2, broker().position("workers", queue, partition)));
 
         database().execute(mark, false, partitionId(queue, partition));
         eventually().untilAsserted(() -> assertEquals(4, broker().position("workers", queue, partition)));
