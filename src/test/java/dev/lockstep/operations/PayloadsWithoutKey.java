@@ -213,6 +213,26 @@ interface PayloadsWithoutKey extends OperatedServer {
         assertEquals("600", taken.at("/0/data").toString());
     }
 
+    @Test
+    default void whoPeeksIsNotOfferedItAgain() {
+        String queue = sealedQueue(Map.of());
+        List.of("a", "b").forEach(partition -> push(queue, partition, 0));
+        loseKey(queue, "true");
+        push(queue, "c", 1);
+        assertEquals(List.of("a", "b", "c"), deliverablePartitions(queue));
+        assertEquals("[]", server().http().post("/api/v1/pull/take", Map.of("queue", queue, "partition", "a", "offsets", List.of(0)))
+            .json().get("messages").toString());
+        assertEquals(List.of("c"), deliverablePartitions(queue));
+
+        findKey(queue);
+        assertEquals(List.of("a", "b", "c"), deliverablePartitions(queue));
+    }
+
+    private List<String> deliverablePartitions(String queue) {
+        return server().http().post("/api/v1/pull/peek", Map.of("queue", queue, "partition", "", "deliverable", true)).json()
+            .findValuesAsText("partition");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"scripted", "regular", "quiet-lists"})
     default void aHandlerWaitsForIt(String queue) {
