@@ -122,6 +122,10 @@ public class PartitionControlService {
                 ? conflict("this is not the next message of the group; to remove a job that has not been delivered, cancel it") : notNext();
         }
         write(locked, List.of(decision));
+        if (locked.cursor().lease() == null && !locked.cursor().isShared()) {
+            // no lease has ended, but a node may be waiting at this message, for example because it cannot decrypt it
+            notifier.notifyAfterCommit(locked.key(), locked.state().partitions());
+        }
     }
 
     private static List<Long> beforeFirstOpen(AckState state, Ack ack) {

@@ -95,8 +95,9 @@ interface PayloadsWithoutKey extends OperatedServer {
         assertEquals(1, rest.get(0).get("deliveryAttempt").asInt());
     }
 
-    @Test
-    default void aSkipLetsThePartitionGoOnAtOnce() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    default void aSkipOrSeekLetsThePartitionGoOnAtOnce(boolean skips) {
         String queue = sealedQueue(Map.of());
         broker().push(queue, "p", "lost", 0);
         push(queue, "p", 1);
@@ -104,8 +105,12 @@ interface PayloadsWithoutKey extends OperatedServer {
         // long enough for the node to look only every few seconds
         assertEquals(List.of(), popped(queue, "wait=true&timeout=3500"));
 
-        assertOk(server().http().post("/api/v1/resources/partitions/" + partitionId(queue, "p") + "/skip",
-            Map.of("consumerGroup", "g", "transactionId", "lost")));
+        long partition = partitionId(queue, "p");
+        String second = database().text("select to_json(created_at) #>> '{}' from lockstep.message"
+            + " where message_offset = 1 and partition_id = ?", partition);
+        assertOk(skips ? server().http().post("/api/v1/resources/partitions/" + partition + "/skip",
+                Map.of("consumerGroup", "g", "transactionId", "lost"))
+            : server().http().post("/api/v1/consumer-groups/g/queues/" + queue + "/seek", Map.of("timestamp", second)));
         assertEquals(List.of("1"), data(popped(queue, "")));
     }
 
@@ -138,7 +143,9 @@ interface PayloadsWithoutKey extends OperatedServer {
     default void aWorkQueueThatIsOrderedAgainStopsBeforeIt() {
         String queue = sealedQueue(Map.of("ordered", false));
         push(queue, "Default", 0, 1, 2);
-        popped(queue, "batch=3").forEach(job -> broker().ack(job, "failed"));
+        loseKey(queue, "true");
+        assertEquals(List.of(), popped(queue, "batch=3"));
+        findKey(queue);
         loseKey(queue, "message_offset = 1");
         configure(queue, Map.of("ordered", true));
         assertEquals(List.of("0"), data(popped(queue, "autoAck=true&wait=true")));
