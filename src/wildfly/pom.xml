@@ -105,5 +105,21 @@
       <groupId>org.wildfly.common</groupId><artifactId>wildfly-common</artifactId><version>2.0.1</version><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency>
+      <groupId>org.wildfly</groupId><artifactId>wildfly-jpa</artifactId><version>${version.wildfly}</version><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.wildfly</groupId><artifactId>jipijapa-spi</artifactId><version>${version.wildfly}</version><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency><groupId>jakarta.persistence</groupId><artifactId>jakarta.persistence-api</artifactId><version>3.1.0</version><scope>provided</scope></dependency>
+    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>provided</scope></dependency>
   </dependencies>
+
+  <build>
+    <resources>
+      <resource><directory>../main/resources</directory><includes><include>**/search-path.sql</include></includes></resource>
+    </resources>
+  </build>
 </project>

@@ -6,6 +6,8 @@
   </resources>
   <dependencies>
     <module name="java.logging"/>
+    <module name="java.naming"/>
+    <module name="java.sql"/>
     <module name="java.xml"/>
     <module name="io.smallrye.jandex"/>
     <module name="io.undertow.core"/>
@@ -13,6 +15,8 @@
     <module name="jakarta.servlet.api"/>
     <module name="org.jboss.as.controller"/>
     <module name="org.jboss.as.ee"/>
+    <module name="org.jboss.as.jpa"/>
+    <module name="org.jboss.as.jpa.spi"/>
     <module name="org.jboss.as.naming"/>
     <module name="org.jboss.as.server"/>
     <module name="org.jboss.as.web-common"/>

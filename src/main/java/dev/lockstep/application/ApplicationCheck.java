@@ -22,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Inspects each application of a WildFly once after its deployment, and reports what keeps it from working with Lockstep. On every
- * server, it has the search path checked for a new application.
+ * server, it has the search path checked.
  */
 @NullMarked
 @ApplicationScoped

@@ -1,12 +1,14 @@
 package dev.lockstep.documents;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.documents.tables.Message;
 import dev.lockstep.documents.tables.Migrations;
+import dev.lockstep.host.WebApplications;
 import dev.lockstep.testing.BackgroundJobs;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http.Response;
@@ -20,9 +22,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jboss.shrinkwrap.api.Archive;
 import org.jboss.shrinkwrap.api.Filters;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
+import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,6 +37,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -42,21 +49,25 @@ class ApplicationTablesIT {
     private static final String UNIT = """
         <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
           <persistence-unit name="mail">
-            <jta-data-source>jdbc/lockstep</jta-data-source>
+            %s
             <properties><property name="jakarta.persistence.schema-generation.database.action" value="drop-and-create"/></properties>
           </persistence-unit>
         </persistence>""";
+    private static final String SOURCE = "<jta-data-source>%s</jta-data-source>";
     private static final String TABLES = "select tablename from pg_tables where schemaname = 'shop' order by 1";
 
     private final ServerProcess node = ServerProcess.named("application-tables").withOwnPostgres()
-        .with("LOCKSTEP_PG_USER", "lockstep").with("LOCKSTEP_PG_PASSWORD", "secret");
+        .with("LOCKSTEP_PG_USER", "lockstep").with("LOCKSTEP_PG_PASSWORD", "secret")
+        .with("LOCKSTEP_DATA_SOURCE_ALIASES", "java:/MailDS");
     private final TestDatabase database = node.database();
     private final Broker broker = new Broker(node.http());
 
     @BeforeAll
-    void start() throws IOException {
+    void start(@TempDir Path folder) throws IOException {
         database.execute(sql("docs/production.md", "create role lockstep "));
-        node.running(LockstepArchive.fileWithJobControl()).start();
+        database.execute("drop schema lockstep; grant create on database postgres to lockstep; alter role lockstep reset search_path");
+        node.running(LockstepArchive.fileWithJobControl()).deploying(WebApplications.write(withMessage("early.war"), folder))
+            .deploying(WebApplications.write(page("beside.war"), folder)).start();
     }
 
     @AfterAll
@@ -64,55 +75,100 @@ class ApplicationTablesIT {
         node.close();
     }
 
+    @Order(0)
+    @Test
+    void atTheFirstStartOnlyTheApplicationWithAUnitFails() throws IOException {
+        try (Management management = Management.of(node.managementPort())) {
+            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertEquals("running",
+                management.execute("read-attribute", request -> request.get("name").set("server-state")).asString()));
+        }
+
+        assertEquals(404, node.http().get("/early/").status());
+        assertTrue(Files.readString(node.log()).matches("(?s).*early.war#mail[^\n]*" + WARNING + ".*"));
+        assertEquals(200, node.http().get("/beside/").status());
+        assertEquals(200, node.http().get("/health").status());
+        assertEquals(List.of("urgent"), alertsAfterACheck());
+        assertEquals("\"$user\", public", as("lockstep").text("show search_path"), "nobody changes the search path");
+    }
+
     @Order(1)
     @Test
     void flywayAndAnEntityCalledMessageGetTheApplicationsSchema() throws IOException {
+        undeploy("early.war");
+        reconnectAfter("alter role lockstep set search_path = shop, public");
         broker.push("orders", "p", null, "kept");
 
         deploy(withFlyway());
-        deploy(withMessage());
+        deploy(withMessage("mail.war"));
 
         assertEquals(List.of("flyway_schema_history", "message", "reservation"), database.texts(TABLES));
         assertEquals("kept", broker.drain("orders").get(0).get("data").asText());
         assertEquals(200, node.http().get("/health").status());
-        assertEquals(0, warningsAfterACheck());
+        assertEquals(List.of(), alertsAfterACheck());
+        undeploy("flyway.war", "mail.war");
     }
 
     @Order(2)
     @Test
-    void anEarlierInstallationIsWarnedOnceAndCanMoveItsTables() throws IOException {
-        undeploy("flyway.war", "mail.war");
-        reconnectAfter("drop schema shop cascade; alter role lockstep reset search_path");
-        assertEquals(0, warningsAfterACheck());
+    void aUnitIsRefusedByEachNameOfTheDataSource() throws IOException {
+        reconnectAfter("alter role lockstep set search_path = shop, lockstep, public");
+        broker.push("orders", "p", null, "kept");
+        String resourceRef = "<resource-ref><res-ref-name>java:app/mail</res-ref-name><res-type>javax.sql.DataSource</res-type>"
+            + "<lookup-name>java:/jdbc/lockstep</lookup-name></resource-ref>";
 
-        assertThrows(AssertionError.class, () -> deploy(withFlyway()));
-        deploy(page("first.war"));
-        assertEquals(1, warningsAfterACheck());
-        deploy(page("second.war"));
-        assertEquals(1, warningsAfterACheck());
-        TestDatabase asNode = as("lockstep");
-        assertEquals("lockstep", asNode.text("select current_schema()"), "the node changes no search path");
+        assertAll(Stream.<Archive<?>>of(withMessage("named.war"), withMessage("default.war", ""),
+            withMessage("alias.war", SOURCE.formatted("java:/MailDS")),
+            withMessage("global.war", SOURCE.formatted("java:global/jdbc/lockstep")),
+            withMessage("local.war", "<non-jta-data-source>java:/jdbc/lockstep</non-jta-data-source>"),
+            withOwnName("reference.war", resourceRef),
+            ShrinkWrap.create(EnterpriseArchive.class, "module.ear").addAsModule(withMessage("inner.war")),
+            ShrinkWrap.create(EnterpriseArchive.class, "library.ear").addAsModule(page("plain.war"))
+                .addAsLibrary(ShrinkWrap.create(JavaArchive.class, "mail.jar").addClass(Message.class)
+                    .addAsManifestResource(new StringAsset(UNIT.formatted("")), "persistence.xml")))
+            .map(application -> () -> {
+                String failure = assertThrows(AssertionError.class, () -> deploy(application), application.getName()).getMessage();
+                assertTrue(failure.contains(WARNING) && failure.contains("alter role"), failure);
+            }));
 
-        asNode.execute("create sequence orders_seq; create table orders (id bigint primary key, line serial)");
-        asNode.execute("insert into orders values (0)");
-        database.execute(sql("docs/upgrading.md", "create schema shop "));
-        asNode.execute("insert into orders values (nextval('orders_seq'))");
-        assertEquals(2, database.number("select max(line) from shop.orders"));
+        assertEquals("kept", broker.drain("orders").get(0).get("data").asText());
+        TestDatabase other = TestDatabase.create("own_tables");
+        deploy(withOwnName("apart.war", """
+            <data-source><name>java:app/mail</name><class-name>org.postgresql.ds.PGSimpleDataSource</class-name>
+              <url>%s?currentSchema=public,lockstep</url><user>postgres</user><password>%s</password></data-source>"""
+            .formatted(other.url(), other.password()))
+            .addAsManifestResource(new StringAsset("Dependencies: org.postgresql\n"), "MANIFEST.MF"));
+        assertEquals(0, other.number("select count(*) from public.message"));
+        assertEquals(List.of("urgent"), alertsAfterACheck());
     }
 
     @Order(3)
     @Test
-    void aNodeWhoseTableWasReplacedIsUnhealthy() throws IOException {
-        reconnectAfter("alter role lockstep reset search_path");
+    void anEarlierInstallationCanMoveItsTables() throws IOException {
+        reconnectAfter("drop schema shop cascade; alter role lockstep reset search_path");
+        long logged = logLines();
+        assertEquals(List.of("urgent"), alertsAfterACheck());
+        assertEquals(logged, logLines(), "the log has it once");
 
-        deploy(withMessage());
-
-        Response health = node.http().get("/health");
-        assertEquals(503, health.status());
-        assertTrue(health.json().get("reason").asText().contains("table message lacks"), health::text);
+        TestDatabase asNode = as("lockstep");
+        asNode.execute("create sequence orders_seq; create table orders (id bigint primary key, line serial)");
+        asNode.execute("insert into orders values (0)");
+        reconnectAfter(sql("docs/upgrading.md", "create schema shop "));
+        asNode.execute("insert into orders values (nextval('orders_seq'))");
+        assertEquals(2, database.number("select max(line) from shop.orders"));
+        assertEquals(List.of(), alertsAfterACheck());
     }
 
     @Order(4)
+    @Test
+    void aNodeWhoseTableWasReplacedIsUnhealthy() {
+        database.execute("drop table lockstep.message cascade; create table lockstep.message (id bigint, subject text);"
+            + " alter table lockstep.message owner to lockstep");
+
+        Response health = await().until(() -> node.http().get("/health"), response -> response.status() == 503);
+        assertTrue(health.json().get("reason").asText().contains("table message lacks"), health::text);
+    }
+
+    @Order(5)
     @ParameterizedTest
     @CsvSource({"docs/install.md, create role lockstep , lockstep lockstep_node",
         "docs/security.md, create role lockstep_a , lockstep_a lockstep_b"})
@@ -137,8 +193,13 @@ class ApplicationTablesIT {
             .orElseThrow(() -> new AssertionError(page + " has no SQL that begins with " + start)).group(1).replace("…", "secret");
     }
 
-    private long warningsAfterACheck() throws IOException {
+    private List<String> alertsAfterACheck() {
         new BackgroundJobs(node.http()).runOnce("application-check");
+        return node.http().get("/api/v1/attention").json().findParents("kind").stream()
+            .filter(item -> item.get("kind").asText().equals("search_path")).map(item -> item.get("severity").asText()).toList();
+    }
+
+    private long logLines() throws IOException {
         return Files.readAllLines(node.log()).stream().filter(line -> line.contains(WARNING)).count();
     }
 
@@ -150,7 +211,7 @@ class ApplicationTablesIT {
         await().atMost(Duration.ofMinutes(1)).until(() -> node.http().get("/health").status() == 200);
     }
 
-    private void deploy(WebArchive application) throws IOException {
+    private void deploy(Archive<?> application) throws IOException {
         try (Management management = Management.of(node.managementPort())) {
             management.deploy(application);
         }
@@ -165,8 +226,21 @@ class ApplicationTablesIT {
         }
     }
 
-    private static WebArchive withMessage() {
-        return page("mail.war").addClass(Message.class).addAsResource(new StringAsset(UNIT), "META-INF/persistence.xml");
+    private static WebArchive withMessage(String name) {
+        return withMessage(name, SOURCE.formatted("jdbc/lockstep"));
+    }
+
+    private static WebArchive withMessage(String name, String dataSource) {
+        return page(name).addClass(Message.class).addAsResource(new StringAsset(UNIT.formatted(dataSource)), "META-INF/persistence.xml");
+    }
+
+    /** WildFly binds an application's own names late, so its unit must start late, too. */
+    private static WebArchive withOwnName(String name, String definition) {
+        String unit = UNIT.formatted(SOURCE.formatted("java:app/mail"))
+            .replace("<properties>", "<properties><property name='jboss.as.jpa.classtransformer' value='false'/>"
+                + "<property name='wildfly.jpa.twophasebootstrap' value='false'/>");
+        return page(name).addClass(Message.class).addAsResource(new StringAsset(unit), "META-INF/persistence.xml")
+            .setWebXML(new StringAsset("<web-app xmlns='https://jakarta.ee/xml/ns/jakartaee' version='6.0'>" + definition + "</web-app>"));
     }
 
     private static WebArchive withFlyway() {

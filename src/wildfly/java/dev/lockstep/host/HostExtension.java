@@ -1,5 +1,6 @@
 package dev.lockstep.host;
 
+import dev.lockstep.install.SearchPathRule;
 import io.undertow.util.URLUtils;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -139,6 +140,7 @@ public class HostExtension implements Extension {
                 Path.of(System.getProperty(ArchiveRealm.FOLDER, "")));
             boolean isArchive = ArchiveRealm.isArchive(configuration(context, "undertow"));
             IgnoredSecurity security = new IgnoredSecurity(isArchive);
+            String schemas = context.resolveExpressions(new ModelNode(new ValueExpression(SearchPathRule.SCHEMAS))).asString();
             DecodingHosts hosts = DecodingHosts.install(context.getCapabilityServiceTarget());
             DataSourceAliases aliases = new DataSourceAliases(aliasNames(context, subsystems));
             aliases.bind(context.getCapabilityServiceTarget());
@@ -153,6 +155,9 @@ public class HostExtension implements Extension {
                         target.addDeploymentProcessor(NAME, Phase.PARSE, Phase.PARSE_WEB_DEPLOYMENT + 1, features);
                         target.addDeploymentProcessor(NAME, Phase.PARSE, Phase.PARSE_WEB_DEPLOYMENT + 2, new BundledFeatures());
                         target.addDeploymentProcessor(NAME, Phase.POST_MODULE, Integer.MAX_VALUE - 2, placement);
+                    }
+                    if (isArchive) {
+                        target.addDeploymentProcessor(NAME, Phase.FIRST_MODULE_USE, 0, new GuardedUnits(schemas));
                     }
                     if (isArchive && subsystems.contains(OptionalMessaging.SUBSYSTEM)) {
                         target.addDeploymentProcessor(NAME, Phase.PARSE, Phase.PARSE_WEB_DEPLOYMENT + 3, new OptionalMessaging());

@@ -92,6 +92,11 @@ public final class Installer {
         if (goal == Goal.BACK && !survey.isSwitched()) {
             return "Lockstep is not the default provider of this server. Nothing was changed.";
         }
+        if (goal != Goal.BACK) {
+            surveyor.searchPathFault(archive).ifPresent(fault -> {
+                throw new Refusal(Finding.stop(fault, "") + "\nNothing was changed. --force does not override this.");
+            });
+        }
         List<Finding> findings = new ArrayList<>(surveyor.gaps());
         findings.addAll(Check.of(survey, arguments, wayBack));
         if (report(findings) && (arguments.checkOnly() || !arguments.force())) {

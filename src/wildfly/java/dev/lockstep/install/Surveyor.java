@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.nio.file.ProviderNotFoundException;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,6 +23,7 @@ import java.util.stream.Stream;
 import org.jboss.dmr.ModelNode;
 import org.jboss.dmr.Property;
 import org.jspecify.annotations.NullMarked;
+import org.postgresql.Driver;
 
 /** Reads a server, and changes nothing. */
 @NullMarked
@@ -60,6 +64,23 @@ final class Surveyor {
         List<Application> applications = deployments().stream().filter(deployment -> !Archive.DEPLOYMENTS.contains(deployment.name()))
             .map(deployment -> application(deployment, readsContent ? content(deployment) : Content.NONE)).toList();
         return new Survey(configuration(true), configuration(false), settings, applications, waiting());
+    }
+
+    /** Logs in as Lockstep's data source will, and returns cause and remedy if its search path is unsafe. */
+    Optional<String> searchPathFault(Archive archive) {
+        String url = resolve(archive.dataSourceAttribute("connection-url"));
+        Properties login = new Properties();
+        login.putAll(Map.of("user", resolve(archive.dataSourceAttribute("user-name")),
+            "password", resolve(archive.dataSourceAttribute("password")), "loginTimeout", "30"));
+        try (Connection connection = Optional.ofNullable(new Driver().connect(url, login))
+                .orElseThrow(() -> new SQLException("LOCKSTEP_PG_URL does not begin with jdbc:postgresql:"))) {
+            return SearchPathRule.fault(connection, resolve(SearchPathRule.SCHEMAS));
+        } catch (SQLException e) {
+            gaps.add(Finding.stop("The search path in " + DataSourceCheck.database(url) + " cannot be read, so it is not checked: "
+                + String.valueOf(e.getMessage()).replace(url, "LOCKSTEP_PG_URL"), "Start the server with the database's variables. If only"
+                + " the server can log in, check the path yourself (docs/production.md)."));
+            return Optional.empty();
+        }
     }
 
     private static int number(String poolMax) {

@@ -3,17 +3,22 @@ package dev.lockstep.platform.database;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.platform.error.LogText;
+import dev.lockstep.platform.health.StopNotice;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Finds out whether the unqualified names in an application's SQL reach Lockstep's tables. Never changes the path. */
 @NullMarked
@@ -21,39 +26,45 @@ import org.jspecify.annotations.NullMarked;
 @ApplicationScoped
 public class SearchPath {
     private static final System.Logger LOG = System.getLogger(SearchPath.class.getName());
-    /** On Citus, the application's tables belong in Lockstep's schema. */
-    private static final String ENDANGERED = """
-        select session_user as role, current_schema() as schema
-        where current_schema() = any (?) and not exists (%s)""".formatted(Citus.INSTALLED);
 
     @Resource(lookup = "java:comp/env/jdbc/lockstep")
     private DataSource database;
-    private final Set<String> checked = new HashSet<>();
-    private boolean hasWarned;
+    private @Nullable Set<String> checked;
+    private volatile Optional<String> fault = Optional.empty();
 
-    /** Asks the database only if one of these applications is new, and warns at most once. */
+    /** Cause and remedy, if the last check has found one of Lockstep's schemas on the path. */
+    public Optional<String> fault() {
+        return fault;
+    }
+
+    /**
+     * Asks the database at first, when the applications have changed, and while the path is wrong. The launcher's server refuses the units
+     * of a new application, so it is safe without any. Another server would run them, so its operator must know beforehand.
+     */
     public synchronized void check(Collection<String> applications) {
-        if (hasWarned || checked.containsAll(applications)) {
+        Set<String> names = Set.copyOf(applications);
+        if (fault.isEmpty() && names.equals(checked)) {
             return;
         }
-        try (Connection connection = database.getConnection(); PreparedStatement statement = connection.prepareStatement(ENDANGERED)) {
-            statement.setArray(1, connection.createArrayOf("text", Cell.all().stream().map(Cell::name).toArray()));
-            try (ResultSet row = statement.executeQuery()) {
-                if (row.next()) {
-                    warn(row.getString("role"), row.getString("schema"));
-                }
+        try {
+            Optional<String> found = names.isEmpty() && System.getProperty(StopNotice.FOLDER) != null ? Optional.empty() : read();
+            if (fault.isEmpty()) {
+                found.ifPresent(text -> LOG.log(System.Logger.Level.ERROR, LogText.of(text)));
             }
-            checked.addAll(applications);
-        } catch (SQLException e) {
+            fault = found;
+            checked = names;
+        } catch (SQLException | IOException e) {
             LOG.log(System.Logger.Level.DEBUG, "the search path is checked when the database answers", e);
         }
     }
 
-    private void warn(String role, String schema) {
-        hasWarned = true;
-        LOG.log(System.Logger.Level.WARNING, LogText.of("The applications on this server can replace Lockstep's tables and delete every"
-            + " message, because the search_path of the role " + role + " leads to the schema " + schema + " first. An entity called"
-            + " Message or Timer gets Lockstep's table, and Flyway reads Lockstep's history. Stop the applications, move their tables and"
-            + " sequences to a schema of their own, and only then put that schema on the role's search_path (docs/upgrading.md)"));
+    private Optional<String> read() throws SQLException, IOException {
+        try (InputStream sql = SearchPath.class.getResourceAsStream("search-path.sql"); Connection connection = database.getConnection();
+                PreparedStatement statement = connection.prepareStatement(new String(sql.readAllBytes(), StandardCharsets.UTF_8))) {
+            statement.setArray(1, connection.createArrayOf("text", Cell.all().stream().map(Cell::name).toArray()));
+            try (ResultSet row = statement.executeQuery()) {
+                return row.next() ? Optional.of(row.getString(1)) : Optional.empty();
+            }
+        }
     }
 }

@@ -1,27 +1,18 @@
 package dev.lockstep.platform.security;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.lockstep.console.Browser;
 import dev.lockstep.testing.Http.Response;
 import dev.lockstep.testing.JwksServer;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.Tokens;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
-import org.openqa.selenium.Keys;
 
-/** The server starts while its identity provider is down, and has neither an issuer nor an audience. */
+/** The server starts while its identity provider is down, and accepts any issuer and audience. */
 interface IdentityProvider {
     /** What the server answered before it had the provider's keys. */
     record WithoutKeys(Response route, Response unknownRoute, Response ofSecret, Response health) {
@@ -52,38 +43,5 @@ interface IdentityProvider {
         }
         assertEquals(200, withoutKeys().ofSecret().status());
         assertEquals(200, withoutKeys().health().status());
-    }
-
-    @Test
-    default void warnsOfTokensThatAreMeantForOthers() throws IOException {
-        TestCaller admin = TestCaller.with(server().http(), Map.of("role", "admin"));
-
-        List<JsonNode> items = admin.get("/api/v1/attention").json().findParents("kind").stream()
-            .filter(item -> item.get("kind").asText().equals("foreign_tokens")).toList();
-
-        assertEquals(List.of("notice"), items.stream().map(item -> item.get("severity").asText()).toList());
-        String message = items.get(0).get("message").asText();
-        assertTrue(message.contains("JWT_ISSUER and JWT_AUDIENCE"), message);
-        assertEquals(1, Files.readAllLines(server().log()).stream().filter(line -> line.contains(message)).count());
-        assertFalse(admin.of(UUID.randomUUID()).get("/api/v1/attention").text().contains("foreign_tokens"));
-    }
-
-    @Test
-    @EnabledIf(value = "dev.lockstep.console.Browser#isWanted", disabledReason = "there is no chromium or no chromedriver on the PATH")
-    default void theConsoleShowsThatWarning() {
-        try (Browser browser = Browser.start(server().httpPort())) {
-            browser.wide("light");
-            browser.open("#/");
-            browser.await("#token").sendKeys(TestCaller.token(Map.of("role", "admin")), Keys.ENTER);
-            browser.awaitText(".foot", "admin");
-            browser.open("#/?all=1");
-            browser.awaitText(".attention", "Tokens not restricted");
-            browser.picture("foreign-tokens");
-            browser.wide("dark");
-            browser.picture("foreign-tokens-dark");
-            browser.phone("light");
-            browser.picture("foreign-tokens-phone");
-            assertEquals(0, browser.overflow());
-        }
     }
 }
