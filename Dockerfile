@@ -16,6 +16,7 @@ COPY --from=build --chown=10001:0 /opt/lockstep /opt/lockstep
 USER 10001
 WORKDIR /opt/lockstep
 # A container keeps no data: name a database by LOCKSTEP_PG_HOST (with _PORT, _DATABASE, _USER, _PASSWORD) or LOCKSTEP_PG_URL.
+# It listens on all addresses, so it also needs JWT_ENABLED: true with a key, or false (docs/security.md).
 EXPOSE 6632
 HEALTHCHECK --interval=10s --timeout=20s --start-period=120s CMD ["/opt/lockstep/bin/healthcheck"]
 ENTRYPOINT ["/opt/lockstep/bin/lockstep"]

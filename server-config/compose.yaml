@@ -15,6 +15,8 @@ services:
       LOCKSTEP_PG_DATABASE: lockstep
       LOCKSTEP_PG_USER: lockstep
       LOCKSTEP_PG_PASSWORD: ${DATABASE_PASSWORD:?choose a password}
+      # every caller is an administrator, so the port is published on loopback only
+      JWT_ENABLED: "false"
       # there is no other node for clients to move to
       LOCKSTEP_STOP_DELAY_S: "0"
       # As it is, every message is kept for ever (docs/storage.md). With the next setting, new queues delete a message that is
@@ -23,7 +25,7 @@ services:
       # LOCKSTEP_QUEUE_DEFAULTS: '{"retentionEnabled":true,"completedRetentionSeconds":604800,"retryBackoff":{"initialMs":1000,"maxMs":60000}}'
       # This one deletes dead letters 30 days after their failure, also those that exist already.
       # LOCKSTEP_DEAD_LETTER_RETENTION_S: "2592000"
-    # read docs/security.md before you open it to other machines
+    # require tokens before you open it to other machines (docs/security.md)
     ports: ["127.0.0.1:6632:6632"]
     mem_limit: 1536m
     read_only: true

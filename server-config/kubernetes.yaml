@@ -38,7 +38,7 @@ spec:
             - {name: LOCKSTEP_JWT_ENABLED, value: "true"}
             - {name: LOCKSTEP_JWT_SECRET_FILE, value: /secrets/jwt-secret}
             # For roles on single queues, such as read-write:shop-*, set LOCKSTEP_JWT_QUEUE_ROLES. With an identity provider, replace the
-            # secret with LOCKSTEP_JWT_JWKS_URL, _ALGORITHM, _ISSUER and _AUDIENCE (docs/security.md).
+            # secret with all of LOCKSTEP_JWT_JWKS_URL, _ALGORITHM, _ISSUER and _AUDIENCE (docs/security.md).
             # for the probes; the service does not offer this port
             - {name: LOCKSTEP_MANAGEMENT_BIND_ADDRESS, value: 0.0.0.0}
             - {name: LOCKSTEP_WORK_DIR, value: /tmp}

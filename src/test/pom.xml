@@ -375,6 +375,7 @@
                 <argLine>${test.jvm} -Djava.io.tmpdir=${output.directory}/server</argLine>
                 <environmentVariables>
                   <LOCKSTEP_PG_URL>jdbc:postgresql://localhost:${surefire.forkNumber}${test.ports}3/postgres</LOCKSTEP_PG_URL>
+                  <JWT_ENABLED>false</JWT_ENABLED>
                 </environmentVariables>
                 <systemPropertyVariables>
                   <test.server>payara</test.server>

@@ -40,7 +40,7 @@ record BrowserRules(List<String> origins, List<String> hosts, boolean local, boo
             new RefusalLog(line -> LOG.log(System.Logger.Level.WARNING, line)));
     }
 
-    static boolean isLoopback(String address) {
+    private static boolean isLoopback(String address) {
         return LOOPBACK.matcher(address).matches();
     }
 

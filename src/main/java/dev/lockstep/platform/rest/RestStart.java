@@ -15,8 +15,8 @@ import java.lang.System.Logger.Level;
 import java.util.regex.Pattern;
 
 /**
- * Runs after everything else has started and before the first request. Configures which bodies the HTTP server receives, logs the
- * addresses of the server and its database, and warns if everybody may use the server.
+ * Runs after everything else has started and before the first request. Configures which bodies the HTTP server receives, and logs the
+ * addresses of the server and its database.
  */
 @WebListener
 public class RestStart implements ServletContextListener {
@@ -43,10 +43,6 @@ public class RestStart implements ServletContextListener {
         String scheme = settings.isGiven(Setting.TLS_KEY_STORE) ? "https://" : "http://";
         LOG.log(Level.INFO, "Lockstep listens on " + scheme + host + ":" + port + event.getServletContext().getContextPath()
             + " (PostgreSQL " + database.address() + ")");
-        if (!BrowserRules.isLoopback(address) && !settings.flag(Setting.JWT_ENABLED)) {
-            LOG.log(Level.WARNING, "Everybody who can reach " + address + ":" + port + " may read, push and delete"
-                + " everything: set JWT_ENABLED, or listen on 127.0.0.1 only (docs/security.md)");
-        }
     }
 
     private BodyRules bodyRules() {

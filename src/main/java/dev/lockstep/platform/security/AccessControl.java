@@ -13,10 +13,10 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Decides whether a call may reach its route, and for which tenant and subject. */
 @ServerWide
@@ -24,7 +24,6 @@ import java.util.regex.Pattern;
 public class AccessControl {
     static final String TENANT_HEADER = "x-queen-tenant";
 
-    private static final System.Logger LOG = System.getLogger(AccessControl.class.getName());
     private static final Pattern BEARER = Pattern.compile("(?i)bearer +(\\S+) *");
     private static final Pattern UUID_TEXT = Pattern.compile("[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}");
     /** Characters that could make a path mean another one to the router. */
@@ -44,7 +43,7 @@ public class AccessControl {
     protected AccessControl() {
     }
 
-    /** @throws IllegalStateException if the settings contradict each other */
+    /** @throws IllegalStateException if the settings contradict each other, or protect less than they seem to */
     @Inject
     public AccessControl(Settings settings) {
         readsTenantHeader = settings.flag(Setting.TENANCY_HEADER);
@@ -63,23 +62,28 @@ public class AccessControl {
             throw new IllegalStateException("LOCKSTEP_JWT_QUEUE_ROLES=true without JWT_ENABLED=true: without tokens every caller is an"
                 + " administrator of all queues");
         }
+        OpenNode.check(settings);
         if (settings.flag(Setting.JWT_ENABLED)) {
             keys = new TokenKeys(settings, task -> executor.execute(task));
+            requireIssuerAndAudience(settings);
             tokens = new TokenCheck(settings, keys);
+        }
+    }
+
+    private void requireIssuerAndAudience(Settings settings) {
+        List<String> missing = Stream.of(Setting.JWT_ISSUER, Setting.JWT_AUDIENCE).filter(setting -> !settings.isGiven(setting))
+            .map(Setting::name).toList();
+        if (keys.trustsProvider() && !missing.isEmpty()) {
+            throw new IllegalStateException("JWT_JWKS_URL needs " + String.join(" and ", missing) + ": otherwise an administrator of the"
+                + " provider's other tenants or applications is one here too. Set the iss and aud of your tokens, or * for any");
         }
     }
 
     /** Fetches the keys that the identity provider publishes, if there are any. */
     void start() {
-        foreignTokens().ifPresent(advice -> LOG.log(System.Logger.Level.WARNING, advice));
         if (keys != null) {
             keys.load();
         }
-    }
-
-    /** Returns a warning that names the missing settings, if a token for another tenant or application would be accepted. */
-    public Optional<String> foreignTokens() {
-        return tokens == null ? Optional.empty() : tokens.foreignTokens();
     }
 
     void refreshKeys() {

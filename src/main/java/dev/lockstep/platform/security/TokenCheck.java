@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jose4j.jwa.AlgorithmConstraints;
@@ -24,6 +23,7 @@ import org.jose4j.lang.UnresolvableKeyException;
 
 /** Checks bearer tokens: algorithm, key, signature, times, issuer and audience. Reads the subject and the roles of valid ones. */
 final class TokenCheck {
+    private static final Set<String> ANY = Set.of("", "*");
     private static final Set<String> SCOPE_CLAIMS = Set.of("scope", "scp");
     /** Errors that a token's claims can have, in the order in which the response names them. */
     private static final Map<Integer, Reason> CLAIM_ERRORS = new LinkedHashMap<>();
@@ -51,7 +51,6 @@ final class TokenCheck {
     private final String rolesClaim;
     private final RoleNames roleNames;
     private final TokenKeys keys;
-    private final List<String> unchecked;
     private final RecentTokens<User> recent = new RecentTokens<>();
 
     TokenCheck(Settings settings, TokenKeys keys) {
@@ -63,26 +62,17 @@ final class TokenCheck {
             .setJwsAlgorithmConstraints(ConstraintType.PERMIT, keys.algorithms().toArray(String[]::new))
             // encrypted tokens are not supported
             .setJweAlgorithmConstraints(new AlgorithmConstraints(ConstraintType.PERMIT))
-            // a short secret is the operator's choice; the start warns of it
+            // the start has checked the secret's length; the library would demand more for HS384 and HS512
             .setJwsCustomizer((token, nesting) -> token.setDoKeyValidation(!(token.getKey() instanceof HmacKey)))
             .setAllowedClockSkewInSeconds((int) settings.number(Setting.JWT_CLOCK_SKEW_S))
             .setIssuedAtRestrictions(0, Integer.MAX_VALUE);
-        if (!issuer.isEmpty()) {
+        if (!ANY.contains(issuer)) {
             builder.setExpectedIssuer(issuer);
         }
-        consumer = (audience.isEmpty() ? builder.setSkipDefaultAudienceValidation() : builder.setExpectedAudience(audience)).build();
+        consumer = (ANY.contains(audience) ? builder.setSkipDefaultAudienceValidation() : builder.setExpectedAudience(audience)).build();
         roleClaim = settings.text(Setting.JWT_ROLES_CLAIM);
         rolesClaim = settings.text(Setting.JWT_ROLES_ARRAY_CLAIM);
         roleNames = new RoleNames(settings);
-        unchecked = Stream.of(Setting.JWT_ISSUER, Setting.JWT_AUDIENCE).filter(setting -> settings.text(setting).isEmpty())
-            .map(Setting::name).toList();
-    }
-
-    /** Returns a warning that names the missing settings, if a token for another tenant or application would be accepted. */
-    Optional<String> foreignTokens() {
-        return !keys.trustsProvider() || unchecked.isEmpty() ? Optional.empty()
-            : Optional.of("A token that your identity provider has issued for another tenant or application may be accepted here, even as"
-                + " an administrator. Set " + String.join(" and ", unchecked));
     }
 
     RoleNames roleNames() {

@@ -35,7 +35,6 @@ import org.jose4j.lang.UnresolvableKeyException;
  * publishes. Each algorithm accepts one type of key, so a public key is never used as a shared secret.
  */
 final class TokenKeys implements VerificationKeyResolver {
-    private static final System.Logger LOG = System.getLogger(TokenKeys.class.getName());
     private static final Map<String, Class<? extends Key>> KEY_TYPES = new LinkedHashMap<>();
     private static final String EVERY_ALGORITHM = "auto";
     /** RFC 7518 demands as many bytes for HS256. */
@@ -59,7 +58,7 @@ final class TokenKeys implements VerificationKeyResolver {
      * Reads the settings.
      *
      * @param background runs the calls to the identity provider
-     * @throws IllegalStateException if a key is malformed, or if no key fits the configured algorithm
+     * @throws IllegalStateException if a key is malformed or can be guessed, or if no key fits the configured algorithm
      */
     TokenKeys(Settings settings, Executor background) {
         String secret = settings.text(Setting.JWT_SECRET);
@@ -78,10 +77,18 @@ final class TokenKeys implements VerificationKeyResolver {
             throw new IllegalStateException("JWT_ENABLED without a key for JWT_ALGORITHM=" + setting
                 + ": set JWT_SECRET for HS256, HS384 and HS512, JWT_PUBLIC_KEY or JWT_JWKS_URL for the others");
         }
-        if (algorithms.stream().anyMatch(name -> name.startsWith("HS"))
-                && secret.getBytes(StandardCharsets.UTF_8).length < MIN_SECRET_BYTES) {
-            LOG.log(System.Logger.Level.WARNING, "JWT_SECRET has fewer than {0} bytes: anybody who has a token can guess it",
-                MIN_SECRET_BYTES);
+        if (algorithms.stream().anyMatch(name -> name.startsWith("HS"))) {
+            requireUnguessable(secret);
+        }
+    }
+
+    private static void requireUnguessable(String secret) {
+        String remedy = ", so others could sign tokens. Set it to the output of openssl rand -hex 32, and sign new tokens";
+        if (secret.stripLeading().startsWith("# ")) {
+            throw new IllegalStateException("JWT_SECRET begins with \"# \", like a comment behind an empty value in an .env file" + remedy);
+        }
+        if (secret.getBytes(StandardCharsets.UTF_8).length < MIN_SECRET_BYTES) {
+            throw new IllegalStateException("JWT_SECRET has fewer than " + MIN_SECRET_BYTES + " bytes" + remedy);
         }
     }
 

@@ -32,6 +32,13 @@ class ContainerExamplesTest {
     }
 
     @Test
+    void theExamplesWithoutTokensSaySoAndPublishOnLoopbackOnly() throws IOException {
+        assertHas(first(MANUAL, "(?s)(docker run .*?)```"), "-e JWT_ENABLED=false", "-p 127.0.0.1:");
+        assertEquals("\"false\"", first(COMPOSE, "(?m)^ +JWT_ENABLED: (.*)"));
+        all(COMPOSE, "ports: (.*)").forEach(ports -> assertTrue(ports.matches("\\[\"127\\.0\\.0\\.1:[^,]*"), ports));
+    }
+
+    @Test
     void aNewVolumeGetsTheSearchPathOfTheManual() throws IOException {
         assertEquals(first("docs/production.md", "(?s)(create schema shop .*?)```"),
             first(COMPOSE, "content: \\|\\n((?: {6}.*\\n)+)").replace("      ", ""));

@@ -25,7 +25,7 @@ class SecurityIT implements RoleMatrix, TenantSeparation, TenantLists, ProducerN
         wire = CountingProxy.to(database.port());
         server = ServerProcess.named("security").on(database).with("LOCKSTEP_PG_PORT", Integer.toString(wire.port()))
                 .with("JWT_ENABLED", "true").with("JWT_ALGORITHM", "auto").with("JWT_SECRET", TestCaller.SECRET).with("JWT_JWKS_URL",
-                    provider.url())
+                    provider.url()).with("JWT_ISSUER", "*").with("JWT_AUDIENCE", "*")
                 .with("QUEEN_TENANCY_HEADER", "true").with("QUEEN_KV_TRUSTED_PROXY", "1")
                 .with("LOCKSTEP_METRICS_INTERVAL_S", "1").with("LOCKSTEP_JWT_QUEUE_ROLES", "true")
                 .with("LOCKSTEP_MAX_QUEUES", Integer.toString(QueueLimits.MOST)).with("LOCKSTEP_MAX_GROUPS", Integer.toString(QueueLimits.MOST))

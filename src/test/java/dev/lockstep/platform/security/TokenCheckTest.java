@@ -75,8 +75,11 @@ class TokenCheckTest {
     }
 
     @Test
-    void acceptsAShortSecret() throws Exception {
-        assertEquals("alice", tokens("JWT_SECRET", "secret").check(Tokens.secret("HS256", "secret").of(ALICE)).subject());
+    void acceptsASecretOf32BytesForEachAlgorithm() throws Exception {
+        String secret = SECRET.substring(0, 32);
+        String token = Tokens.secret("HS512", secret).of(ALICE);
+
+        assertEquals("alice", tokens("JWT_SECRET", secret, "JWT_ALGORITHM", "HS512").check(token).subject());
     }
 
     @ParameterizedTest
@@ -273,6 +276,19 @@ class TokenCheckTest {
     @Test
     void acceptsAnyIssuerAndAudienceIfNoneIsConfigured() throws Exception {
         assertResult(null, tokens(), Map.of("iss", "any", "aud", "any"));
+    }
+
+    @Test
+    void aStarAcceptsAnyIssuerOrAudienceAndLeavesTheOtherChecked() throws Exception {
+        TokenCheck anyAudience = tokens("JWT_ISSUER", "id", "JWT_AUDIENCE", "*");
+        TokenCheck anyIssuer = tokens("JWT_ISSUER", "*", "JWT_AUDIENCE", "lockstep");
+
+        assertResult(null, anyAudience, Map.of("iss", "id"));
+        assertResult(null, anyAudience, Map.of("iss", "id", "aud", "others"));
+        assertResult(Reason.INVALID_ISSUER, anyAudience, Map.of("iss", "*"));
+        assertResult(null, anyIssuer, Map.of("aud", "lockstep"));
+        assertResult(null, anyIssuer, Map.of("iss", "any", "aud", "lockstep"));
+        assertResult(Reason.INVALID_AUDIENCE, anyIssuer, Map.of("aud", "*"));
     }
 
     @Test

@@ -48,27 +48,17 @@ class TokenKeysTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"HS256,JWT_SECRET,s", "HS512,JWT_SECRET,s", "auto,JWT_SECRET,s", "RS256,JWT_JWKS_URL," + URL, "EdDSA,JWT_JWKS_URL," + URL,
-        "auto,JWT_JWKS_URL," + URL})
+    @CsvSource({"HS256,JWT_SECRET," + Tokens.SECRET, "HS512,JWT_SECRET," + Tokens.SECRET, "auto,JWT_SECRET," + Tokens.SECRET,
+        "RS256,JWT_JWKS_URL," + URL, "EdDSA,JWT_JWKS_URL," + URL, "auto,JWT_JWKS_URL," + URL})
     void needsOneKeyThatFits(String algorithm, String setting, String value) {
         assertFalse(keys("JWT_ALGORITHM", algorithm, setting, value).algorithms().isEmpty());
-    }
-
-    @ParameterizedTest
-    @CsvSource({"RS256," + URL + ",'','',JWT_ISSUER and JWT_AUDIENCE", "auto," + URL + ",i,'',JWT_AUDIENCE",
-        "auto," + URL + ",'',a,JWT_ISSUER", "auto," + URL + ",i,a,", "HS256," + URL + ",'','',", "auto,'','','',"})
-    void namesWhatKeepsOutTheOtherTokensOfAProvider(String algorithm, String url, String issuer, String audience, String missing) {
-        AccessControl access = new AccessControl(Settings.of(Map.of("JWT_ENABLED", "true", "JWT_SECRET", Tokens.SECRET,
-            "JWT_ALGORITHM", algorithm, "JWT_JWKS_URL", url, "JWT_ISSUER", issuer, "JWT_AUDIENCE", audience)));
-
-        assertEquals(missing, access.foreignTokens().map(advice -> advice.replaceFirst(".* Set ", "")).orElse(null));
     }
 
     @Test
     void allowsTheAlgorithmsThatHaveAKey() {
         assertEquals(List.of("RS512"), keys("JWT_ALGORITHM", "RS512", "JWT_PUBLIC_KEY", Tokens.pem(RSA)).algorithms());
         assertEquals(List.of("EdDSA"), keys("JWT_ALGORITHM", "auto", "JWT_PUBLIC_KEY", Tokens.pem(EDWARDS)).algorithms());
-        assertEquals(List.of("HS256", "HS384", "HS512"), keys("JWT_ALGORITHM", "auto", "JWT_SECRET", "s").algorithms());
+        assertEquals(List.of("HS256", "HS384", "HS512"), keys("JWT_ALGORITHM", "auto", "JWT_SECRET", Tokens.SECRET).algorithms());
     }
 
     @Test
