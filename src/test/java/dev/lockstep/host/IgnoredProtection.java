@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.host.app.Api;
+import dev.lockstep.host.app.ClerkMechanism;
 import dev.lockstep.host.app.Guards;
+import dev.lockstep.host.app.Payroll;
 import dev.lockstep.testing.Management;
 import java.io.IOException;
+import java.util.Map;
 import org.jboss.shrinkwrap.api.Archive;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
@@ -46,6 +49,24 @@ public final class IgnoredProtection {
             () -> assertAnswers("401", "/payroll", inDomain(WebApplications.war("virtual").merge(WebApplications.tokens()), "corporate")));
     }
 
+    /** On the archive. */
+    public void assertEnforcesTheRolesOfResources() throws IOException {
+        deploy(payroll("payroll").addClass(ClerkMechanism.class));
+        assertAll(Map.of("", "403", "?role=guest", "403", "?role=clerk", "200", "/closed?role=clerk", "403", "/open", "200").entrySet()
+            .stream().map(call -> () -> assertEquals(call.getValue(), visitor.get("/payroll/api/payroll" + call.getKey()).substring(0, 3),
+                call.getKey())));
+        remove("payroll.war");
+        assertAnswers("403", "/api/payroll", payroll("no-login"));
+        assertAnswers("200 secret", "/api/payroll", payroll("own-filter").setWebXML(new StringAsset("""
+            <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0"><context-param>
+              <param-name>resteasy.role.based.security</param-name><param-value>false</param-value>
+            </context-param></web-app>""")));
+    }
+
+    private static WebArchive payroll(String name) {
+        return WebApplications.war(name).addClasses(Api.class, Payroll.class);
+    }
+
     /** The same for further kinds of protection, and further healthy applications. */
     void assertKnowsOtherKinds() {
         assertAll(
@@ -70,8 +91,12 @@ public final class IgnoredProtection {
     private void assertAnswers(String expected, String path, WebArchive application) throws IOException {
         deploy(application);
         assertEquals(expected, visitor.get("/" + application.getName().replace(".war", "") + path), application.getName());
-        management.execute("undeploy", request -> { }, "deployment", application.getName());
-        management.execute("remove", request -> { }, "deployment", application.getName());
+        remove(application.getName());
+    }
+
+    private void remove(String name) {
+        management.execute("undeploy", request -> { }, "deployment", name);
+        management.execute("remove", request -> { }, "deployment", name);
     }
 
     private void deploy(Archive<?> application) throws IOException {

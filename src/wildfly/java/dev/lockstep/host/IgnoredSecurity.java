@@ -16,7 +16,10 @@ import org.jboss.metadata.ear.jboss.JBossAppMetaData;
 import org.jspecify.annotations.NullMarked;
 import org.wildfly.extension.undertow.deployment.UndertowAttachments;
 
-/** Finds a WAR that declares security constraints or a login, which WildFly would ignore, serving it to everybody. */
+/**
+ * Deals with protection that a WAR declares and WildFly would ignore, serving it to everybody. Constraints and a login that cannot work
+ * are reported. On the archive, the roles of REST resources are enforced.
+ */
 @NullMarked
 final class IgnoredSecurity implements DeploymentUnitProcessor {
     private static final System.Logger LOG = System.getLogger(IgnoredSecurity.class.getName());
@@ -41,6 +44,8 @@ final class IgnoredSecurity implements DeploymentUnitProcessor {
         unit.addToAttachmentList(UndertowAttachments.UNDERTOW_SERVLET_EXTENSIONS, (deployment, context) -> {
             if (isArchive) {
                 check(unit.getName(), deployment, code, domain);
+                // no effect if the application has this parameter
+                context.setInitParameter("resteasy.role.based.security", "true");
             }
             // Undertow builds the handlers when the application's listeners have run, which may add constraints
             deployment.addInitialHandlerChainWrapper(next -> {
