@@ -3,6 +3,7 @@ package dev.lockstep.run;
 import dev.lockstep.platform.configuration.ResponseTimeout;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
+import dev.lockstep.platform.database.LoginDriver;
 import dev.lockstep.platform.health.StopNotice;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,6 +81,9 @@ final class ServerCommand {
             options.addAll(List.of("--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED"));
         }
         set(Setting.PG_RESPONSE_TIMEOUT_S, ResponseTimeout.seconds(settings));
+        if (settings.isGiven(Setting.ENCRYPTION_KEY) || settings.isGiven(Setting.DECRYPTION_KEYS)) {
+            environment.put(LoginDriver.HIDES_ROWS, "true");
+        }
         // the host becomes part of a URL
         if (settings.text(Setting.PG_HOST).matches("\\p{XDigit}*:\\p{XDigit}*:[\\p{XDigit}:.]*")) {
             set(Setting.PG_HOST, "[" + settings.text(Setting.PG_HOST) + "]");

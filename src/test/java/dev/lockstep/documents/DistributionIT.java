@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.host.FailingRow;
 import dev.lockstep.host.HostRules;
 import dev.lockstep.host.IgnoredProtection;
 import dev.lockstep.host.RealmLogins;
@@ -121,7 +122,8 @@ class DistributionIT {
                 () -> assertIsGuarded(visitor, "/own-security"), () -> assertIsGuarded(visitor, "/own-apis"),
                 () -> assertWarnsOf(home.resolve("served.log"), "ROOT.war cannot be reached.*LOCKSTEP_CONTEXT_ROOT.*"),
                 () -> HostRules.assertHold(visitor), new IgnoredProtection(management, visitor)::assertFailsTheDeployment,
-                () -> comparison.assertLimitsJson(10 << 20));
+                () -> comparison.assertLimitsJson(10 << 20), () -> FailingRow.assertQuoted(true, visitor),
+                new IgnoredProtection(management, visitor)::assertEnforcesTheRolesOfResources);
             ArchiveMessaging messaging = new ArchiveMessaging(http, management);
             assertAll(messaging::assertRunsBeans, messaging::assertABeanWaitsForItsQueue, messaging::assertLeavesAnOwnClientAlone,
                 () -> new StockHabits(http, management)
@@ -236,7 +238,8 @@ class DistributionIT {
 
     private void addApplications() throws IOException {
         keepOnlyLockstep();
-        Stream.of(WebApplications.compared(), WebApplications.demanding(), WebApplications.bundling(), List.of(WebApplications.module()))
+        Stream.of(WebApplications.compared(), WebApplications.demanding(), WebApplications.bundling(),
+                List.of(WebApplications.module(), FailingRow.application()))
             .flatMap(List::stream).forEach(application -> WebApplications.write(application, home.resolve("standalone/deployments")));
     }
 

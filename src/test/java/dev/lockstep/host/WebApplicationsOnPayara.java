@@ -35,6 +35,16 @@ class WebApplicationsOnPayara {
         return WebApplications.office();
     }
 
+    @Deployment(name = "failing-row", testable = false, order = 1)
+    static WebArchive failingRow() {
+        return FailingRow.application();
+    }
+
+    @Test
+    void errorsQuoteNoFailingRow() throws IOException {
+        FailingRow.assertQuoted(false, Visitor.of(Integer.getInteger("test.http.port")));
+    }
+
     @Test
     void runsThemAsAStockWildFlyDoes() throws IOException {
         Visitor visitor = Visitor.of(Integer.getInteger("test.http.port"));

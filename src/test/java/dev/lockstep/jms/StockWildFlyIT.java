@@ -1,6 +1,7 @@
 package dev.lockstep.jms;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.lockstep.consumer.BeanCases;
 import dev.lockstep.consumer.BeanDriver;
@@ -8,6 +9,7 @@ import dev.lockstep.consumer.ConsumerContract;
 import dev.lockstep.consumer.ContainerCases;
 import dev.lockstep.consumer.Stuck;
 import dev.lockstep.consumer.Variants;
+import dev.lockstep.host.FailingRow;
 import dev.lockstep.host.HostRules;
 import dev.lockstep.host.StockComparison;
 import dev.lockstep.host.Visitor;
@@ -21,10 +23,12 @@ import dev.lockstep.worker.setup.HeldStart;
 import dev.lockstep.worker.setup.Starts;
 import dev.lockstep.worker.setup.StartsBean;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -111,6 +115,31 @@ class StockWildFlyIT implements LeavingArtemis {
         } finally {
             WebApplications.compared().forEach(application -> wildFly.undeploy(application.getName()));
         }
+    }
+
+    @Test
+    void errorsQuoteNoFailingRow() throws IOException {
+        wildFly.onLockstep().deploy(FailingRow.application());
+        try {
+            FailingRow.assertQuoted(false, Visitor.of(wildFly.applicationsPort()));
+        } finally {
+            wildFly.undeploy("failing-row.war");
+        }
+    }
+
+    /** Before Lockstep is installed, when its schema does not exist. */
+    @Test
+    @Order(0)
+    void theInstallerRefusesASearchPathWithLockstepsSchema() {
+        ServerProcess server = wildFly.server();
+        List<String> before = server.configuration();
+        server.database().execute("alter role postgres set search_path = shop, lockstep, public");
+        try {
+            server.installer("--force").assertEnded(1, "search_path of the role postgres has the schema lockstep", "Nothing was changed");
+        } finally {
+            server.database().execute("alter role postgres reset search_path");
+        }
+        assertEquals(before, server.configuration());
     }
 
     @Test

@@ -15,17 +15,21 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
 
 /**
- * PostgreSQL's driver with two additions for managed databases. It reads the files of user and password for each new connection, and it
- * leaves out the property {@code options} if a pooler refuses it. The launcher gives it to the data source, which loads it outside the
- * application: it can use neither CDI nor the application's libraries.
+ * PostgreSQL's driver with three additions. It reads the files of user and password for each new connection, leaves out the property
+ * {@code options} if a pooler refuses it, and can keep failing rows out of errors. The launcher gives it to the data source, which loads
+ * it outside the application: it can use neither CDI nor the application's libraries.
  */
 @NullMarked
 public final class LoginDriver extends Driver {
+    /** With this environment variable, errors lack PostgreSQL's detail, unless the URL asks for it. */
+    public static final String HIDES_ROWS = "LAUNCHER_HIDES_ROWS";
+
     private static final System.Logger LOG = System.getLogger(LoginDriver.class.getName());
     private static final String FILE = "LAUNCHER_FILE_OF_";
     private static final String FIRST_VALUE = "LAUNCHER_FIRST_";
 
     private final List<Credential> credentials = new ArrayList<>();
+    private final boolean hidesRows;
     private volatile boolean areOptionsRefused;
 
     /** For the server. */
@@ -34,6 +38,7 @@ public final class LoginDriver extends Driver {
     }
 
     LoginDriver(Map<String, String> environment) {
+        hidesRows = environment.containsKey(HIDES_ROWS);
         Map.of("user", "PG_USER", "password", "PG_PASSWORD").forEach((property, setting) -> {
             String file = environment.get(FILE + setting);
             String first = environment.get(FIRST_VALUE + setting);
@@ -65,6 +70,9 @@ public final class LoginDriver extends Driver {
             given.stringPropertyNames().forEach(name -> properties.setProperty(name, given.getProperty(name)));
         }
         credentials.forEach(credential -> credential.renewIn(properties));
+        if (hidesRows) {
+            properties.setProperty("logServerErrorDetail", "false");
+        }
         if (!areOptionsRefused) {
             try {
                 return super.connect(url, properties);

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.lockstep.testing.TestDatabase;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -20,6 +19,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** The passwords and time limits of new connections. */
@@ -47,7 +48,7 @@ class LoginIT {
         changePassword("${second}");
         assertEquals("28P01", assertThrows(SQLException.class, () -> connect("first")).getSQLState());
 
-        Files.writeString(file, "\"${second}\"\r\n", StandardCharsets.UTF_16);
+        Files.writeString(file, "\"${second}\"\r\n");
         assertLogsIn("first");
         Files.writeString(file, "");
         assertLogsIn("first");
@@ -60,6 +61,21 @@ class LoginIT {
         changePassword("of the URL");
 
         assertLogsIn("of the URL");
+    }
+
+    @ParameterizedTest
+    @CsvSource({LoginDriver.HIDES_ROWS + ", '', false", LoginDriver.HIDES_ROWS + ", ?logServerErrorDetail=true, true", "OTHER, '', true"})
+    void errorsQuoteTheFailingRowUnlessItIsHidden(String variable, String parameter, boolean isQuoted) throws SQLException {
+        Properties login = new Properties();
+        login.putAll(Map.of("user", "rotating", "password", "first"));
+        try (Connection connection = new LoginDriver(Map.of(variable, "true")).connect(database.url() + parameter, login);
+                Statement statement = connection.createStatement()) {
+            statement.execute("create temp table patient (name text check (name = ''))");
+            statement.addBatch("insert into patient values ('Lovelace')");
+
+            String error = assertThrows(SQLException.class, statement::executeBatch).getMessage();
+            assertEquals(isQuoted, error.contains("Lovelace"), error);
+        }
     }
 
     @Test

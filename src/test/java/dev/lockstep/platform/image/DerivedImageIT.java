@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.host.FailingRow;
+import dev.lockstep.host.IgnoredProtection;
+import dev.lockstep.host.Visitor;
 import dev.lockstep.host.WebApplications;
 import dev.lockstep.jms.ArchiveMessaging;
 import dev.lockstep.jms.ManyBeans;
@@ -17,6 +20,7 @@ import dev.lockstep.testing.FreePorts;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Management;
 import dev.lockstep.testing.Programs;
+import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.ShortRun;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestPostgres;
@@ -101,6 +105,8 @@ class DerivedImageIT {
         Files.copy(Path.of("src/test/resources/web-applications/standalone-1.7.0.xml"),
             IMAGE.resolve("standalone/configuration/standalone.xml"), StandardCopyOption.REPLACE_EXISTING);
         writeShop(DEPLOYMENTS, "");
+        WebApplications.write(FailingRow.application(), DEPLOYMENTS);
+        settings.put("LOCKSTEP_ENCRYPTION_KEY", ServerProcess.KEY);
         start(TestDatabase.create("derived_image"));
         awaitBoot();
 
@@ -108,6 +114,8 @@ class DerivedImageIT {
         assertEquals(200, http.get("/shop/").status());
         try (Management server = Management.of(managementPort)) {
             assertThrows(AssertionError.class, () -> server.deploy(ArchiveMessaging.mailbox()));
+            assertAll(() -> FailingRow.assertQuoted(false, Visitor.of(port)),
+                new IgnoredProtection(server, Visitor.of(port))::assertEnforcesTheRolesOfResources);
         }
         awaitLog("mailbox.war uses the server's Jakarta Messaging");
         awaitLog("standalone.xml of this release");
@@ -203,6 +211,24 @@ class DerivedImageIT {
         assertLinesMatch(List.of("\\[ERROR] Lockstep does not start: LOCKSTEP_DATA_SOURCE_ALIASES .*java:/JmsXA is bound already"
             + ".*Orders DS is not .*java:/jms/lockstep is bound already.*"), output.subList(output.size() - 1, output.size()));
         assertEquals(1, launcher.waitFor());
+    }
+
+    @Test
+    void doesNotStartWithASecretThatItWouldIgnoreButMigrates() throws Exception {
+        settings.put("JWT_SECRET", "short");
+        TestDatabase database = TestDatabase.create("derived_image");
+        Process launcher = start(database);
+        await().until(() -> !launcher.isAlive() || Files.exists(DEPLOYMENTS.resolve("lockstep.war.deployed")));
+
+        List<String> output = Files.readAllLines(log);
+        assertLinesMatch(List.of("\\[ERROR] Lockstep does not start: JWT_SECRET is set, but JWT_ENABLED is not.*"),
+            output.subList(output.size() - 1, output.size()));
+        assertEquals(1, launcher.waitFor());
+        assertEquals(0, database.number("select count(*) from pg_namespace where nspname = 'lockstep'"));
+
+        Programs.assertSucceeds("env", "JWT_SECRET=short", "LOCKSTEP_PG_URL=" + database.url(),
+            "LOCKSTEP_PG_PASSWORD=" + database.password(), IMAGE.resolve("bin/lockstep"), "migrate");
+        assertEquals(0, database.number("select count(*) from lockstep.message"));
     }
 
     private static LocalPostgres latePostgres() {
