@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.console.Browser;
 import dev.lockstep.documents.tables.Message;
 import dev.lockstep.documents.tables.Migrations;
 import dev.lockstep.host.WebApplications;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -93,6 +95,21 @@ class ApplicationTablesIT {
 
     @Order(1)
     @Test
+    @EnabledIf(value = "dev.lockstep.console.Browser#isWanted", disabledReason = "there is no chromium or no chromedriver on the PATH")
+    void theConsoleShowsTheAlert() {
+        try (Browser browser = Browser.start(node.httpPort())) {
+            browser.wide("light");
+            browser.open("#/");
+            browser.awaitText(".attention", "Tables at risk");
+            browser.picture("search-path");
+            browser.phone("dark");
+            browser.picture("search-path-phone");
+            assertEquals(0, browser.overflow());
+        }
+    }
+
+    @Order(2)
+    @Test
     void flywayAndAnEntityCalledMessageGetTheApplicationsSchema() throws IOException {
         undeploy("early.war");
         reconnectAfter("alter role lockstep set search_path = shop, public");
@@ -108,7 +125,7 @@ class ApplicationTablesIT {
         undeploy("flyway.war", "mail.war");
     }
 
-    @Order(2)
+    @Order(3)
     @Test
     void aUnitIsRefusedByEachNameOfTheDataSource() throws IOException {
         reconnectAfter("alter role lockstep set search_path = shop, lockstep, public");
@@ -141,7 +158,7 @@ class ApplicationTablesIT {
         assertEquals(List.of("urgent"), alertsAfterACheck());
     }
 
-    @Order(3)
+    @Order(4)
     @Test
     void anEarlierInstallationCanMoveItsTables() throws IOException {
         reconnectAfter("drop schema shop cascade; alter role lockstep reset search_path");
@@ -158,7 +175,7 @@ class ApplicationTablesIT {
         assertEquals(List.of(), alertsAfterACheck());
     }
 
-    @Order(4)
+    @Order(5)
     @Test
     void aNodeWhoseTableWasReplacedIsUnhealthy() {
         database.execute("drop table lockstep.message cascade; create table lockstep.message (id bigint, subject text);"
@@ -168,7 +185,7 @@ class ApplicationTablesIT {
         assertTrue(health.json().get("reason").asText().contains("table message lacks"), health::text);
     }
 
-    @Order(5)
+    @Order(6)
     @ParameterizedTest
     @CsvSource({"docs/install.md, create role lockstep , lockstep lockstep_node",
         "docs/security.md, create role lockstep_a , lockstep_a lockstep_b"})
