@@ -60,7 +60,7 @@ class ApplicationTablesIT {
 
     private final ServerProcess node = ServerProcess.named("application-tables").withOwnPostgres()
         .with("LOCKSTEP_PG_USER", "lockstep").with("LOCKSTEP_PG_PASSWORD", "secret")
-        .with("LOCKSTEP_DATA_SOURCE_ALIASES", "java:/MailDS");
+        .with("LOCKSTEP_DATA_SOURCE_ALIASES", "java:/MailDS").with("LOCKSTEP_METRICS_MAX_LOAD_PERCENT", "100");
     private final TestDatabase database = node.database();
     private final Broker broker = new Broker(node.http());
 
@@ -211,7 +211,8 @@ class ApplicationTablesIT {
     }
 
     private List<String> alertsAfterACheck() {
-        new BackgroundJobs(node.http()).runOnce("application-check");
+        // the response changes only with the statistics
+        Stream.of("application-check", "statistics").forEach(new BackgroundJobs(node.http())::runOnce);
         return node.http().get("/api/v1/attention").json().findParents("kind").stream()
             .filter(item -> item.get("kind").asText().equals("search_path")).map(item -> item.get("severity").asText()).toList();
     }

@@ -92,7 +92,7 @@ class ScriptOnPayaraMicro implements BurstCases, SecondConnectionCases {
     @Test
     void warnsThatTheApplicationsReachLockstepsTables() {
         await().until(() -> Files.readString(log).contains("can replace Lockstep's tables"));
-        assertTrue(Http.to(PORT).get("/api/v1/attention").text().contains("\"search_path\""));
+        await().atMost(Duration.ofMinutes(1)).until(() -> Http.to(PORT).get("/api/v1/attention").text().contains("\"search_path\""));
     }
 
     @Test
