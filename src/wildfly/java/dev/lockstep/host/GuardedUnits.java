@@ -66,6 +66,7 @@ final class GuardedUnits implements DeploymentUnitProcessor {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, guard));
     }
 
+    @SuppressWarnings("BanJNDI") // the name is a constant
     private static boolean isLocksteps(DataSource source) throws NamingException {
         try {
             return source.equals(InitialContext.doLookup(Jndi.DATA_SOURCE));
