@@ -57,12 +57,13 @@ public final class AckParser {
         String group = group(root);
         if (list == null || list.elements().isEmpty()) {
             SINGLE_FIELDS.check(root);
-            return List.of(item(root, group, "it", 0));
+            return List.of(item(root, group, "it"));
         }
         BATCH_FIELDS.check(root);
         List<Ack> items = new ArrayList<>();
         for (JsonValue element : list.elements()) {
-            items.add(item(element, group, "acknowledgment at index " + items.size(), items.size()));
+            items.add(item(element, group, "acknowledgment at index " + items.size()));
+            requireStatusOfFailure(root, text(element, "status", "it"), "the batch", ErrorCode.BAD_BODY);
             FIELDS.check(element);
             JsonValue ownGroup = element.fieldOrNull("consumerGroup");
             if (ownGroup != null && !items.get(0).consumerGroup().equals(ownGroup.stringOrNull())) {
@@ -87,14 +88,14 @@ public final class AckParser {
         return text != null && DIGITS.matcher(text).matches() ? Long.valueOf(text) : null;
     }
 
-    private static Ack item(JsonValue item, String group, String where, int index) {
+    private static Ack item(JsonValue item, String group, String where) {
         if (!item.is(Kind.OBJECT)) {
             throw bad(where + " is not an object");
         }
         String transactionId = text(item, "transactionId", where);
         Long partitionId = partitionId(text(item, "partitionId", where));
         Ack ack = new Ack(transactionId, partitionId == null ? NO_PARTITION : partitionId, group, text(item, "leaseId", where),
-            status(text(item, "status", where), index), text(item, "error", where), delay(item, where, ErrorCode.BAD_BODY));
+            knownStatus(item, where), text(item, "error", where), delay(item, where, ErrorCode.BAD_BODY));
         return withOffset(ack, item, where, ErrorCode.BAD_BODY);
     }
 
@@ -116,15 +117,35 @@ public final class AckParser {
         return value == null ? null : Duration.ofMillis(value.asLong());
     }
 
-    /** The status of the ack whose result has this index. The result and the log warn of an unknown word. */
+    private static Ack.Status knownStatus(JsonValue item, String where) {
+        String text = text(item, "status", where);
+        requireStatusOfFailure(item, text, where, ErrorCode.BAD_BODY);
+        if (isUnknown(text)) {
+            throw bad(where + ": status '" + Warnings.shown(text) + "' is unknown; use completed, failed, retry or dlq");
+        }
+        return status(text);
+    }
+
+    /** Refuses {@code "success":false} without a status, which would complete the message. */
+    public static void requireStatusOfFailure(JsonValue ack, String status, String where, ErrorCode ifMissing) {
+        JsonValue success = ack.fieldOrNull("success");
+        if (success != null && success.is(Kind.FALSE) && (status == null || status.isEmpty())) {
+            throw new Refusal(ifMissing, where + ": success is no field of an ack; give the ack the status failed, retry or dlq");
+        }
+    }
+
+    private static boolean isUnknown(String text) {
+        return text != null && status(text) == Ack.Status.COMPLETED && !NAMES_OF_COMPLETED.contains(text.toLowerCase(Locale.ROOT));
+    }
+
+    /** The status of a step's ack whose result has this index. The result and the log warn of an unknown word. */
     public static Ack.Status status(String text, int index) {
-        Ack.Status status = status(text);
-        if (status == Ack.Status.COMPLETED && text != null && !NAMES_OF_COMPLETED.contains(text.toLowerCase(Locale.ROOT))) {
+        if (isUnknown(text)) {
             String warning = "status '" + Warnings.shown(text) + "' is unknown and counts as completed; use failed, retry or dlq otherwise";
             Warnings.addToResult(index, warning);
             UNKNOWN_STATUSES.add(warning, null);
         }
-        return status;
+        return status(text);
     }
 
     /** The status, in any letter case. Every unknown word means completed. */

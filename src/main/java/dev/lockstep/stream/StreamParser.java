@@ -147,6 +147,7 @@ public final class StreamParser {
         ACK_FIELDS.check(ack);
         Long count = count(ack);
         String transactionId = text(ack, "transactionId");
+        AckParser.requireStatusOfFailure(ack, text(ack, "status"), "ack", ErrorCode.BAD_REQUEST);
         Ack.Status status = status(text(ack, "status"));
         if ((transactionId == null || transactionId.isEmpty()) && (count == null || status != Ack.Status.COMPLETED)) {
             throw bad("ack needs a transactionId" + (status == Ack.Status.COMPLETED ? " or a count" : " with this status"));

@@ -267,6 +267,7 @@ public final class StepParser {
         JsonValue group = element.field("consumerGroup");
         String status = text(element, "status", where);
         requireText(status, "status", where);
+        AckParser.requireStatusOfFailure(element, status, where, ErrorCode.BAD_REQUEST);
         String lease = text(element, "leaseId", where);
         requireText(lease, "leaseId", where);
         Ack ack = new Ack(text(element, "transactionId", where), partitionId(element, where), group == null ? null : group.stringOrNull(),

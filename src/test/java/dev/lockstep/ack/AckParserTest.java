@@ -88,12 +88,26 @@ class AckParserTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"completed,COMPLETED", "success,COMPLETED", "'',COMPLETED", "whatever,COMPLETED", "failed,FAILED", "Failed,FAILED",
-        "FAILED,FAILED",
-        "retry,RETRY", "RETRY,RETRY", "dlq,DEAD_LETTER", "Dlq,DEAD_LETTER", "' dlq',COMPLETED", "acked,COMPLETED"})
+    @CsvSource({"completed,COMPLETED", "success,COMPLETED", "'',COMPLETED", "failed,FAILED", "Failed,FAILED", "FAILED,FAILED",
+        "retry,RETRY", "RETRY,RETRY", "dlq,DEAD_LETTER", "Dlq,DEAD_LETTER"})
     void readsTheStatusInAnyCase(String text, Ack.Status status) {
         assertEquals(status, AckParser.status(text));
         assertEquals(status, only("{'status':'" + text + "'}").status());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{'status':'nack'}", "{'status':' dlq'}", "{'acknowledgments':[{},{'status':'acked'}]}", "{'success':false}",
+        "{'success':false,'status':''}", "{'acknowledgments':[{'success':false}]}", "{'success':false,'acknowledgments':[{}]}"})
+    void refusesWhatWouldCompleteAFailedJob(String body) {
+        Refusal refusal = assertThrows(Refusal.class, () -> only(body));
+        assertEquals(ErrorCode.BAD_BODY, refusal.code());
+        assertTrue(refusal.getMessage().contains("failed, retry or dlq"), refusal.getMessage());
+    }
+
+    @Test
+    void letsTheStatusDecideBesideSuccess() {
+        assertEquals(Ack.Status.FAILED, only("{'success':false,'status':'failed'}").status());
+        assertEquals(Ack.Status.COMPLETED, only("{'success':true}").status());
     }
 
     @ParameterizedTest
