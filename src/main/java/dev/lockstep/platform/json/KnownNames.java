@@ -13,15 +13,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of an object, or the parameters of a query, that a route uses. Others get a warning, or a refusal ({@link Destructive}). */
+/**
+ * The fields of an object, or the parameters of a query, that a route uses. Others get a warning. They get a refusal if they differ from a
+ * known name only in case and separators, or if they would narrow a {@link Destructive} call.
+ */
 @NullMarked
 public final class KnownNames {
     private final String what;
     private final Set<String> names;
+    /** Made when it is first needed, because some routes make their names for each call. */
+    private volatile @Nullable Set<String> plainNames;
     private final Map<String, String> advice;
 
     private KnownNames(String what, Collection<String> names, Map<String, String> advice) {
@@ -62,7 +68,7 @@ public final class KnownNames {
     /**
      * Checks the fields of an object.
      *
-     * @throws Refusal bad_request if the call is destructive, and an unknown field would narrow it
+     * @throws Refusal bad_request if a field must not be ignored
      */
     public void check(Map<String, JsonValue> fields) {
         fields.forEach((name, value) -> {
@@ -97,6 +103,9 @@ public final class KnownNames {
             return;
         }
         String name = Warnings.shown(typed);
+        if (plainNames().contains(Spelling.plain(name))) {
+            throw new Refusal(ErrorCode.BAD_REQUEST, name + " is no " + what + "; " + instead(name));
+        }
         if (value != null && warnings.isDestructive() && warnings.mustNotIgnore(name, value.get(), names)) {
             throw new Refusal(ErrorCode.BAD_REQUEST, name + " is no " + what + ", and without it the call could do more than you want; "
                 + instead(name));
@@ -104,6 +113,15 @@ public final class KnownNames {
         if (warnings.isNews(what + name)) {
             Warnings.add(name + " is no " + what + " and was ignored; " + instead(name));
         }
+    }
+
+    private Set<String> plainNames() {
+        Set<String> plain = plainNames;
+        if (plain == null) {
+            plain = names.stream().map(Spelling::plain).collect(Collectors.toSet());
+            plainNames = plain;
+        }
+        return plain;
     }
 
     private String instead(String name) {

@@ -80,10 +80,11 @@ public class InputFilter implements ContainerRequestFilter, ContainerResponseFil
             Set<String> lists = Stream.of(method.getParameters()).filter(parameter -> parameter.getType() == List.class)
                 .map(parameter -> parameter.getAnnotation(QueryParam.class)).filter(Objects::nonNull).map(QueryParam::value)
                 .collect(Collectors.toSet());
-            boolean readsQuery = method.getDeclaringClass().isAnnotationPresent(ReadsQuery.class);
+            boolean isOwn = method.getDeclaringClass().getName().startsWith("dev.lockstep.");
+            boolean readsQuery = !isOwn || method.getDeclaringClass().isAnnotationPresent(ReadsQuery.class);
             return new Route(readsQuery ? null : KnownNames.of("parameter of this call's query", names), lists,
                 method.getAnnotation(Destructive.class), List.of(method.getParameterTypes()).contains(byte[].class),
-                method.getDeclaringClass().getName().startsWith("dev.lockstep."), new FailureLog(LOG, "A client was warned"));
+                isOwn, new FailureLog(LOG, "A client was warned"));
         }
     }
 

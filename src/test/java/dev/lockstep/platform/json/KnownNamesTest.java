@@ -50,6 +50,22 @@ class KnownNamesTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"consumer_group", "consumer-group", "consumergroup", "ConsumerGroup", "CONSUMER_GROUP"})
+    void refusesAKnownNameInAnotherSpellingOnEveryRoute(String name) {
+        Warnings.begin(null, Map.of());
+        assertEquals(name + " is no parameter; did you mean consumerGroup?",
+            assertThrows(Refusal.class, () -> NAMES.checkQuery(Map.of(name, List.of("audit")))).getMessage());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"consumerGroups", "consumerGruop", "group", "_"})
+    void onlyWarnsOfASlipBecauseANewerClientMayMeanIt(String name) {
+        Warnings warnings = Warnings.begin(null, Map.of());
+        NAMES.checkQuery(Map.of(name, List.of("audit")));
+        assertTrue(warnings.sentences().get(0).startsWith(name + " is no parameter and was ignored"));
+    }
+
+    @ParameterizedTest
     @CsvSource({"100,100", "101,100"})
     void limitsTheWarningsButNotTheCheck(int names, int sentences) throws NoSuchMethodException {
         Warnings warnings = destructiveCall();
