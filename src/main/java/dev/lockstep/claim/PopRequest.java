@@ -1,6 +1,7 @@
 package dev.lockstep.claim;
 
 import dev.lockstep.cursor.LeaseId;
+import dev.lockstep.filter.Where;
 import dev.lockstep.filter.WhereParser;
 import dev.lockstep.group.SubscriptionMode;
 import dev.lockstep.platform.configuration.Setting;
@@ -16,6 +17,7 @@ import dev.lockstep.step.Ack;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -31,12 +33,13 @@ import java.util.regex.Pattern;
  * @param subscription where the group starts if it is new
  * @param conflation whether the group, if it is new, is delivered only the newest message
  * @param where the stored form of the filter that the group must have; null for any or none
+ * @param whereFault why no group may be registered with that filter; null if one may
  * @param perPartition the most messages of an ordered partition, and one if it was delivered before; 0 if the batch alone decides
  * @param maxUnordered the most unordered messages of a work queue; 0 if the batch alone decides
  */
 public record PopRequest(int batch, int partitions, boolean waits, long timeoutMillis, String group, boolean autoAck,
-                         long leaseSeconds, Subscription subscription, boolean conflation, String where, Autopilot autopilot,
-                         int perPartition, int maxUnordered) {
+                         long leaseSeconds, Subscription subscription, boolean conflation, String where, String whereFault,
+                         Autopilot autopilot, int perPartition, int maxUnordered) {
     private static final Pattern INTEGER = Pattern.compile("[+-]?[0-9]{1,30}");
 
     /** Whether the client leaves sizes to the server. */
@@ -45,7 +48,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
     /** A pop without a filter that says its sizes. */
     public PopRequest(int batch, int partitions, boolean waits, long timeoutMillis, String group, boolean autoAck, long leaseSeconds,
                       Subscription subscription, boolean conflation) {
-        this(batch, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, null, Autopilot.OFF, 0, 0);
+        this(batch, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, null, null, Autopilot.OFF, 0, 0);
     }
 
     /**
@@ -82,6 +85,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
         if (!where.isBlank() && (group.isEmpty() || group.equals(Ack.QUEUE_MODE))) {
             throw new Refusal(ErrorCode.BAD_REQUEST, "where needs a consumerGroup: the filter belongs to the group");
         }
+        Optional<Where> filter = where.isBlank() ? Optional.empty() : Optional.of(WhereParser.parse(where));
         return new PopRequest(
             (int) number(query, "batch", DEFAULT_BATCH, 1, Integer.MAX_VALUE),
             (int) number(query, "partitions", 1, 1, MAX_PARTITIONS),
@@ -92,7 +96,8 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
             number(query, "leaseSeconds", 0, 0, LeaseId.MAX_SECONDS),
             subscription(query, settings),
             flag(query, "conflation"),
-            WhereParser.storedOrNull(where),
+            filter.map(Where::stored).orElse(null),
+            filter.flatMap(Where::fault).orElse(null),
             Autopilot.OFF,
             (int) number(query, "perPartition", 0, 1, Integer.MAX_VALUE),
             (int) number(query, "maxUnordered", 0, 1, Integer.MAX_VALUE));
@@ -106,7 +111,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
         boolean autoAck = false;
         boolean conflation = false;
         return new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, new Subscription(mode, null),
-            conflation, where, Autopilot.OFF, batch, 0);
+            conflation, where, null, Autopilot.OFF, batch, 0);
     }
 
     /** A query parameter as it was sent, empty if it is absent. */
@@ -181,8 +186,8 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
     }
 
     private PopRequest sized(int messages, int claimed, Autopilot by) {
-        return new PopRequest(messages, claimed, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, where, by,
-            perPartition, maxUnordered);
+        return new PopRequest(messages, claimed, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, where,
+            whereFault, by, perPartition, maxUnordered);
     }
 
     /** Whether it may get the messages of a group with this filter, which is null for none. */
@@ -193,8 +198,8 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
     /** The same request as a discovery makes it. */
     public PopRequest discovering() {
         long seconds = leaseSeconds > 0 ? leaseSeconds : DISCOVERY_LEASE_SECONDS;
-        return new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck, seconds, subscription, conflation, where, autopilot,
-            perPartition, maxUnordered);
+        return new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck, seconds, subscription, conflation, where,
+            whereFault, autopilot, perPartition, maxUnordered);
     }
 
     /**
@@ -203,7 +208,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
      */
     public PopRequest waitingFrom(Instant start) {
         return !subscription.mode().isNew() ? this : new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck,
-            leaseSeconds, new Subscription(SubscriptionMode.NEW, start), conflation, where, autopilot, perPartition, maxUnordered);
+            leaseSeconds, new Subscription(SubscriptionMode.NEW, start), conflation, where, whereFault, autopilot, perPartition, maxUnordered);
     }
 
     /** Why the parameters contradict each other, null if they do not (contract section B.3). */

@@ -2,6 +2,7 @@ package dev.lockstep.filter;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.lockstep.platform.input.Warnings;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -42,8 +43,20 @@ record FieldCondition(String field, Operator operator, JsonNode operand, Purpose
         return field.equals("data") || field.startsWith("data.");
     }
 
+    /** Why the condition cannot mean what it seems to say; empty if it can. */
+    Optional<String> fault() {
+        if (mixesTypes()) {
+            boolean mayBeProperty = purpose == Purpose.CANCELLATION && field.startsWith(HEADERS);
+            return Optional.of("where: " + field + " is always a string, and no value of another type equals it or compares with it; put the"
+                + " value in quotes" + (mayBeProperty ? ". For a JMS property, use " + PROPERTIES + field.substring(HEADERS.length()) : ""));
+        }
+        return FilterValues.rounded(operand).filter(any -> purpose == Purpose.GROUP).findFirst()
+            .map(number -> "where: a group compares numbers as doubles, so it would store " + Warnings.shown(number.asText()) + " as "
+                + FilterValues.json(number) + " and could not tell it from its neighbours; send such a value as a string");
+    }
+
     /** Whether a field that is always a string is compared with something else. */
-    boolean mixesTypes() {
+    private boolean mixesTypes() {
         return !readsPayload() && !field.startsWith(PROPERTIES) && operator != Operator.EXISTS
             && !(operator == Operator.IN ? FilterValues.elements(operand) : Stream.of(operand)).allMatch(JsonNode::isTextual);
     }

@@ -1,7 +1,9 @@
 package dev.lockstep.filter;
 
-import dev.lockstep.platform.input.Warnings;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.Refusal;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -28,11 +30,17 @@ public final class Where implements MessageFilter {
         return conditions.stream().anyMatch(FieldCondition::readsPayload);
     }
 
-    /** A warning for each number that the stored form shows as another. */
-    List<String> roundings() {
-        return conditions.stream().flatMap(condition -> FilterValues.rounded(condition.operand()))
-            .map(number -> "where: a group compares numbers as doubles, so it stores " + Warnings.shown(number.asText()) + " as "
-                + FilterValues.json(number) + " and cannot tell it from its neighbours; send such a value as a string").toList();
+    /** Why a group would not get the messages that this filter seems to name; empty if it would. */
+    public Optional<String> fault() {
+        return conditions.stream().flatMap(condition -> condition.fault().stream()).findFirst();
+    }
+
+    /** Throws a {@link Refusal} with bad_where if there is a {@link #fault}. A filter that is already stored may have one. */
+    public Where requireSound() {
+        fault().ifPresent(fault -> {
+            throw new Refusal(ErrorCode.BAD_WHERE, fault);
+        });
+        return this;
     }
 
     /** The list form, which is the same for all spellings of a filter. */

@@ -26,11 +26,9 @@ public final class WhereParser {
     private WhereParser() {
     }
 
-    /** Reads the filter that a caller gives a group. */
+    /** Reads the filter that a caller gives a group. Before it is stored, call {@link Where#requireSound}. */
     public static Where parse(String filter) {
-        Where where = checked(filter, Purpose.GROUP);
-        where.roundings().forEach(Warnings::add);
-        return where;
+        return checked(filter, Purpose.GROUP);
     }
 
     /** Reads the filter of a cancellation. A mistake could cancel the wrong jobs, so what a group is warned of is a refusal. */
@@ -50,25 +48,12 @@ public final class WhereParser {
         require(where.conditions().stream().allMatch(one -> one.operator() != Operator.IN || one.operand().size() <= limits.inValues()),
             "in needs a list of at most " + limits.inValues() + " values");
         require(StandardCharsets.UTF_8.newEncoder().canEncode(where.stored()), "it holds half of a surrogate pair");
-        where.conditions().stream().filter(FieldCondition::mixesTypes).forEach(one -> Warnings.add("where: " + one.field()
-            + " is always a string, and no value of another type equals it or compares with it; put the value in quotes"
-            + adviceOnProperty(one.field(), purpose)));
         return where;
     }
 
-    /** The {@link Where#stored stored form} of an option; null if that is blank. */
-    public static @Nullable String storedOrNull(String option) {
-        return option.isBlank() ? null : parse(option).stored();
-    }
-
-    /** The same for a filter that Java code declares. Nobody would see a warning, so it is a refusal, except for {@link #roundings}. */
+    /** The {@link Where#stored stored form} of a filter that Java code declares; null if it is blank. A warning is a refusal here. */
     public static @Nullable String declaredOrNull(String option) {
         return option.isBlank() ? null : withoutWarnings(option, Purpose.GROUP).stored();
-    }
-
-    /** The warnings about numbers that a group cannot store as they are written in this option. */
-    public static List<String> roundings(String option) {
-        return option.isBlank() ? List.of() : read(option, Purpose.GROUP).roundings();
     }
 
     private static Where withoutWarnings(String filter, Purpose purpose) {
@@ -76,7 +61,7 @@ public final class WhereParser {
         if (!warnings.isEmpty()) {
             throw new Refusal(ErrorCode.BAD_WHERE, String.join(". ", warnings));
         }
-        return read(filter, purpose);
+        return read(filter, purpose).requireSound();
     }
 
     /** Reads the stored form, which may be longer than what the caller wrote, and beyond the limits of this node. */

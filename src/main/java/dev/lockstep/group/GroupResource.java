@@ -199,7 +199,7 @@ public class GroupResource {
     private Response changeFilter(String group, FilterChange change) {
         caller.rights().require(Right.OPERATE, change.queue());
         UUID tenant = caller.get().tenant();
-        return transactions.call(() -> traits.changeFilter(tenant, change.queue(), group, change.where().stored()))
+        return transactions.call(() -> traits.changeFilter(tenant, change.queue(), group, change.where()))
             ? Response.ok(new FilterChange.Changed(true, group, change.queue(), change.where().text())).build()
             : ErrorResponse.response(ErrorCode.NOT_FOUND,
                 new SeekRefused(false, "the group has no filter on this queue", ErrorCode.NOT_FOUND.wireName()));

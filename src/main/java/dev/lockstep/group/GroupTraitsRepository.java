@@ -1,5 +1,6 @@
 package dev.lockstep.group;
 
+import dev.lockstep.filter.Where;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
@@ -53,12 +54,13 @@ public class GroupTraitsRepository extends PipelineRepository {
     }
 
     /** Lets another filter judge what is pushed from now on. False if the group has no filter on the queue. */
-    boolean changeFilter(UUID tenant, String queue, String group, String filter) {
+    boolean changeFilter(UUID tenant, String queue, String group, Where where) {
         Optional<ConsumerGroup> filtered = groups.lockRegistrations(tenant, group, queue).stream()
             .filter(registration -> registration.filter() != null).findFirst();
-        filtered.filter(registration -> !registration.filter().equals(filter)).ifPresent(registration -> {
+        filtered.filter(registration -> !registration.filter().equals(where.stored())).ifPresent(registration -> {
+            where.requireSound();
             entities.persist(new FormerFilter(registration.queueId(), group, groups.now(), registration.filter()));
-            registration.filter(filter);
+            registration.filter(where.stored());
         });
         return filtered.isPresent();
     }

@@ -35,7 +35,7 @@ public class PopGroups {
     /**
      * Registers the group of a pop with {@code where} if it is new.
      *
-     * @throws Refusal queue_not_found, or where_mismatch if the group has another filter or none
+     * @throws Refusal queue_not_found; bad_where; where_mismatch if the group has another filter or none
      */
     void requireFilter(Caller caller, PopTarget target, PopRequest request) {
         if (request.where() == null) {
@@ -43,6 +43,10 @@ public class PopGroups {
         }
         if (target.isDiscovery()) {
             throw new Refusal(ErrorCode.BAD_REQUEST, "where needs a queue: use /api/v1/pop/queue/{queue}");
+        }
+        if (request.whereFault() != null) {
+            transactions.prepare(() -> traits.find(caller.tenant(), target.queue(), request.group()))
+                .filter(group -> request.accepts(group.filter())).orElseThrow(() -> new Refusal(ErrorCode.BAD_WHERE, request.whereFault()));
         }
         Registration registration = new Registration(target.queue(), request.group(), request.subscription().mode(),
             request.subscription().from(), request.conflation(), request.where());

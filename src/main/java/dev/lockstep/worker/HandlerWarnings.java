@@ -1,7 +1,5 @@
 package dev.lockstep.worker;
 
-import dev.lockstep.filter.WhereParser;
-import dev.lockstep.platform.error.LogText;
 import dev.lockstep.step.Typos;
 import dev.lockstep.worker.spi.DeployedHandler;
 import dev.lockstep.worker.spi.ListAdapter;
@@ -35,7 +33,6 @@ final class HandlerWarnings {
             warnings.add("The @Transactional of " + name + " commits at a checked exception, so the interrupt of a timeout or a shutdown"
                 + " can commit half of its work. Use @Transactional(rollbackOn = Exception.class)");
         }
-        WhereParser.roundings(handler.options().where()).forEach(text -> warnings.add(LogText.of("Handler " + name + ", " + text)));
         return warnings;
     }
 

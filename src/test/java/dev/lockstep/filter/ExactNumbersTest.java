@@ -2,12 +2,14 @@ package dev.lockstep.filter;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.lockstep.platform.input.Warnings;
+import dev.lockstep.platform.error.Refusal;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,15 +65,15 @@ class ExactNumbersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"data = 1541815603606036481", "data in (1, 1541815603606036481)", "[[\"data\",\"<=\",1541815603606036481]]"})
-    void aGroupComparesDoublesAndIsWarned(String filter) {
+    void aStoredFilterComparesDoublesAndANewOneIsRefused(String filter) {
         assertTrue(WhereParser.parse(filter).matches(message("1541815603606036482")));
-        assertEquals(1, Warnings.of(() -> WhereParser.parse(filter)).size());
-        assertEquals(WhereParser.parse(filter).stored(), WhereParser.declaredOrNull(filter));
+        assertThrows(Refusal.class, () -> WhereParser.parse(filter).requireSound());
+        assertThrows(Refusal.class, () -> WhereParser.declaredOrNull(filter));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"0.1", "1.0", "-0", "2.50e3", "9007199254740992", "1e300", "'1541815603606036481'"})
-    void aGroupIsNotWarnedOfANumberThatItShowsAsWritten(String number) {
-        assertEquals(List.of(), Warnings.of(() -> WhereParser.parse("data = " + number)));
+    void aGroupTakesANumberThatItShowsAsWritten(String number) {
+        assertEquals(Optional.empty(), WhereParser.parse("data = " + number).fault());
     }
 }

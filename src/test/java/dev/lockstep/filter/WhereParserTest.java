@@ -12,6 +12,7 @@ import dev.lockstep.step.Json;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -63,10 +64,10 @@ class WhereParserTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"headers.n > 5", "partition = 5", "transactionId != 5", "headers.n in ('a', 5)"})
-    void warnsOfANumberWhereTheFieldIsAlwaysAString(String filter) {
-        assertEquals(1, Warnings.of(() -> WhereParser.parse(filter)).size());
-        assertEquals(List.of(), Warnings.of(() -> WhereParser.parse(filter.replace("5", "'5'") + " and data = 5 and queue exists")));
-        assertEquals(List.of(), Warnings.of(() -> WhereParser.ofStored(filter)));
+    void refusesANumberWhereTheFieldIsAlwaysAString(String filter) {
+        assertTrue(assertThrows(Refusal.class, () -> WhereParser.parse(filter).requireSound()).getMessage().contains("in quotes"));
+        assertEquals(Optional.empty(), WhereParser.parse(filter.replace("5", "'5'") + " and data = 5 and queue exists").fault());
+        assertEquals(WhereParser.parse(filter).stored(), WhereParser.ofStored(filter).stored());
     }
 
     @Test

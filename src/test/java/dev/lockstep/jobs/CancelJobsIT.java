@@ -316,19 +316,21 @@ class CancelJobsIT {
             Stream.of(0, 1, 2, 100).map(n -> jobs.state("plus" + n)).toList());
     }
 
-    /** A listener registers its group with such a pop, and logs the warnings of the response. */
     @Test
-    void aGroupKeepsItsRoundedFilterAndIsWarned() {
+    void aGroupKeepsItsRoundedFilterButGetsNoNewOne() {
         TestJobs jobs = TestJobs.create(broker, true).push(Map.of("payload", 1_541_815_603_606_036_482L), "neighbour");
+        String pop = "/api/v1/pop/queue/" + jobs.queue() + "?consumerGroup=g&subscriptionMode=all&where=";
+        String change = "/api/v1/consumer-groups/g/subscription";
 
-        JsonNode registered = ok(http.get("/api/v1/pop/queue/" + jobs.queue()
-            + "/partition/none?consumerGroup=g&subscriptionMode=all&where=data%3D1541815603606036481"));
-        assertEquals(1, jobs.pop("g", "").size());
-        JsonNode changed = ok(http.post("/api/v1/consumer-groups/g/subscription",
-            Map.of("queue", jobs.queue(), "where", "data != 1541815603606036481")));
+        assertTrue(http.get(pop + "data%3D1541815603606036481").text().contains("1541815603606036481 as 1541815603606036480"));
+        assertEquals(400, http.get(pop + "headers.version%3D2").status());
+        // this is how earlier releases have stored the first filter
+        ok(http.get(pop.replace("?", "/partition/none?") + "data%3D1541815603606036480"));
 
-        Stream.of(registered, changed).forEach(response -> assertTrue(
-            response.at("/warnings/0").asText().contains("1541815603606036481 as 1541815603606036480"), response::toString));
+        assertEquals(1, ok(http.get(pop + "data%3D1541815603606036481")).path("messages").size());
+        ok(http.post(change, Map.of("queue", jobs.queue(), "where", "data = 1541815603606036481")));
+        assertEquals(400, http.post(change, Map.of("queue", jobs.queue(), "where", "data != 1541815603606036481")).status());
+        assertEquals(400, http.post(change, Map.of("queue", jobs.queue(), "where", "headers.version = 2")).status());
     }
 
     @ParameterizedTest

@@ -70,8 +70,13 @@ class HandlerPlanTest {
     private static class MatchingTheOpposite {
     }
 
+    @QueueHandler(queue = "q", group = "g", where = "data.account = 1541815603606036481")
+    private static class Rounded {
+    }
+
     @Test
-    void refusesAFilterThatAPopIsWarnedOf() {
+    void refusesAFilterThatCannotMeanWhatItSays() {
+        assertThrows(IllegalArgumentException.class, () -> plan(Rounded.class));
         assertThrows(IllegalArgumentException.class, () -> plan(NeverMatching.class));
         assertThrows(IllegalArgumentException.class, () -> plan(MatchingTheOpposite.class));
     }

@@ -3,16 +3,13 @@ package dev.lockstep.worker;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.lockstep.worker.spi.DeployedHandler;
 import dev.lockstep.worker.spi.HandlerContext;
 import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.MessageHandler;
-import dev.lockstep.worker.spi.QueueHandler;
 import jakarta.transaction.Transactional;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.sql.SQLException;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -70,20 +67,5 @@ class HandlerWarningsTest {
     @ValueSource(classes = {Plain.class, WithoutTransaction.class, OnMethod.class})
     void leavesOtherHandlersAlone(Class<?> handler) {
         assertFalse(HandlerWarnings.commitsAtAnInterrupt(handler));
-    }
-
-    @QueueHandler(queue = "q", group = "g", where = "data.account = 1541815603606036481")
-    static class OfOneAccount extends Plain {
-    }
-
-    @Test
-    void aRoundedFilterIsAWarningAndNoRefusal() {
-        QueueHandler options = OfOneAccount.class.getAnnotation(QueueHandler.class);
-        HandlerPlan.of(OfOneAccount.class, options, false);
-
-        String warnings = HandlerWarnings.of(new DeployedHandler(OfOneAccount.class, options, null,
-            (message, context) -> HandlerResult.completed(), null, event -> { })).toString();
-
-        assertTrue(warnings.matches(".*OfOneAccount.*1541815603606036481 as 1541815603606036480.*"), warnings);
     }
 }
