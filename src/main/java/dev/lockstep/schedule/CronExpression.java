@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The values that a cron expression names.
  *
- * @param doubt why its author probably meant something else, or null. Such an expression still runs if it is stored or declared in code
+ * @param doubt why its author probably meant something else, or null. Such an expression still runs if it is stored
  */
 @NullMarked
 record CronExpression(Map<CronField, List<Value>> fields, @Nullable String doubt) {

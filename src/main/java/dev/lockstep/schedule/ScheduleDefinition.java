@@ -41,6 +41,7 @@ public record ScheduleDefinition(String name, Timing timing, Push message, boole
         if (name.isEmpty() || name.getBytes(StandardCharsets.UTF_8).length > Names.BUDGET_BYTES) {
             throw new LimitRefusal(ErrorCode.NAME_TOO_LONG, "the name of a schedule has 1 to " + Names.BUDGET_BYTES + " bytes");
         }
+        require(timing.doubt() == null, timing.doubt());
         new PushItemParser(ErrorCode.BAD_REQUEST).check(message, "the schedule");
         if (!consumerGroup.equals(Ack.QUEUE_MODE)) {
             Names.requireFit(message.queue(), consumerGroup);
@@ -73,7 +74,6 @@ public record ScheduleDefinition(String name, Timing timing, Push message, boole
         String consumerGroup = text(body, "consumerGroup");
         Timing timing = new Timing(text(body, "cron"), integer(body, "everySeconds"), zone(text(body, "timeZone")), instant(body, "from"),
             instant(body, "until"));
-        require(timing.doubt() == null, timing.doubt());
         warn(body, timing);
         Long missed = integer(body, "missed");
         require(missed == null || missed.intValue() == missed, "missed must be 0 to " + MAX_MISSED);

@@ -238,4 +238,27 @@ class HandlerPlanTest {
             assertTrue(assertThrows(IllegalArgumentException.class, () -> schedule(invalid)).getMessage().contains(invalid.getName() + " is invalid: "));
         }
     }
+
+    @QueueHandler(queue = "q")
+    @Scheduled(cron = "0 9, 17 * * *")
+    private static class SpaceInAList {
+    }
+
+    @QueueHandler(queue = "q")
+    @Scheduled(cron = "0 9,\u00a017 * * *")
+    private static class NoBreakSpaceInAList {
+    }
+
+    @QueueHandler(queue = "q")
+    @Scheduled(cron = "0\u00a09,17\u202f* * *")
+    private static class CopiedFromAPage {
+    }
+
+    @Test
+    void refusesASpaceInAListOfACronExpression() {
+        for (Class<?> type : List.of(SpaceInAList.class, NoBreakSpaceInAList.class)) {
+            assertTrue(assertThrows(IllegalArgumentException.class, () -> schedule(type)).getMessage().contains("space beside a comma"));
+        }
+        assertEquals("0 9,17 * * *", schedule(CopiedFromAPage.class).timing().cron());
+    }
 }
