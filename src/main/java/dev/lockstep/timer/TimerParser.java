@@ -16,6 +16,7 @@ import dev.lockstep.step.Push;
 import dev.lockstep.step.Timer;
 import dev.lockstep.step.Timer.Cancel;
 import dev.lockstep.step.Timer.Schedule;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
@@ -326,8 +327,12 @@ public final class TimerParser {
         }
 
         private byte[] decompressed(byte[] compressed) {
-            return zstd.decompress(compressed)
-                .orElseThrow(() -> payloadTooLarge(limits == null ? MAX_DECOMPRESSED_BYTES : limits.maxPayloadBytes()));
+            try {
+                return zstd.decompress(compressed)
+                    .orElseThrow(() -> payloadTooLarge(limits == null ? MAX_DECOMPRESSED_BYTES : limits.maxPayloadBytes()));
+            } catch (IOException e) {
+                throw rules.refusal("payloadZstd is true, but payload is not valid zstd: " + e.getMessage());
+            }
         }
 
         private Refusal payloadTooLarge(int maxBytes) {

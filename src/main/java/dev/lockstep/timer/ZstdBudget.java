@@ -1,7 +1,6 @@
 package dev.lockstep.timer;
 
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
-import dev.lockstep.platform.input.Warnings;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,8 +22,8 @@ final class ZstdBudget {
         this.left = maxPerCall;
     }
 
-    /** The decompressed bytes; none if the input is not zstd (contract section D.3). Empty if there are more than allowed. */
-    Optional<byte[]> decompress(byte[] compressed) {
+    /** The decompressed bytes; empty if there are more than allowed. Throws if the input is not zstd. */
+    Optional<byte[]> decompress(byte[] compressed) throws IOException {
         long allowed = Math.min(maxPerPayload, left);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         byte[] chunk = new byte[CHUNK_BYTES];
@@ -35,10 +34,6 @@ final class ZstdBudget {
                 }
                 out.write(chunk, 0, read);
             }
-        } catch (IOException notZstd) {
-            Warnings.add("payloadZstd is true, but a payload is not zstd; its timer has an empty payload");
-            left -= out.size();
-            return Optional.of(new byte[0]);
         }
         left -= out.size();
         return Optional.of(out.toByteArray());

@@ -195,10 +195,11 @@ class TimerParserTest {
     }
 
     @Test
-    void readsInvalidZstdAsEmptyPayload() {
-        assertEquals(0, compressed(inStep("{" + with("payloadZstd", "true") + "}")).length);
+    void refusesDamagedZstd() {
+        assertRefused(ErrorCode.BAD_REQUEST, () -> inStep("{" + with("payloadZstd", "true") + "}"));
         byte[] half = Arrays.copyOf(Zstd.compress(bytes("x".repeat(500))), 12);
-        assertEquals(0, compressed(inStep("{" + with("payloadZstd", "true").replace("MQ==", base64(half)) + "}")).length);
+        assertRefused(ErrorCode.TIMERS_BAD_REQUEST,
+            () -> onRoute("{" + with("payloadZstd", "true").replace("MQ==", base64(half)) + "}", new TimerParser.Limits(3, 1000, 1000)));
     }
 
     @Test
