@@ -4,9 +4,9 @@ import dev.lockstep.jms.message.MessageMapping.Sending;
 import dev.lockstep.step.Ack;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
+import jakarta.jms.MessageFormatException;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
 /** The properties with which applications of ActiveMQ Classic schedule a message. */
@@ -15,45 +15,37 @@ final class ClassicScheduling {
     /** As in ActiveMQ Classic, consumers do not see it, so a forwarded message is not delayed again. */
     static final String DELAY = "AMQ_SCHEDULED_DELAY";
 
-    private static final System.Logger LOG = System.getLogger("dev.lockstep.jms");
-    private static final List<String> IGNORED = List.of("AMQ_SCHEDULED_PERIOD", "AMQ_SCHEDULED_REPEAT", "AMQ_SCHEDULED_CRON");
-    private static final long MAX_DELAY = Ack.MAX_DELAY.toMillis();
-    private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
+    private static final List<String> REPETITIONS = List.of("AMQ_SCHEDULED_PERIOD", "AMQ_SCHEDULED_REPEAT", "AMQ_SCHEDULED_CRON");
 
     private ClassicScheduling() {
     }
 
     /** Applies the delay. As in ActiveMQ Classic, the time to live counts from the end of the delay. */
     static Sending applyTo(Sending sending, Message message) throws JMSException {
-        for (String name : IGNORED) {
-            if (message.propertyExists(name)) {
-                warn("Lockstep ignores the property " + name + ", and delivers the message once. Use a schedule for a recurring message");
+        for (String name : REPETITIONS) {
+            if (!textOf(message, name).equals("0")) {
+                throw new MessageFormatException("the property " + name + " is not supported; use a schedule for a recurring message");
             }
         }
-        long delay = message.propertyExists(DELAY) ? delayOf(message) : 0;
+        long delay = delayOf(message);
         if (delay <= sending.delay()) {
             return sending;
         }
-        long timeToLive = sending.timeToLive() == 0 ? 0 : Math.min(sending.timeToLive(), MAX_DELAY) + delay;
-        return new Sending(sending.deliveryMode(), sending.priority(), timeToLive, delay);
+        long timeToLive = sending.timeToLive() == 0 ? 0 : Math.min(sending.timeToLive(), Ack.MAX_DELAY.toMillis()) + delay;
+        return new Sending(sending.deliveryMode(), sending.priority(), timeToLive, 0).after(delay);
     }
 
     private static long delayOf(Message message) throws JMSException {
         try {
-            long delay = Long.parseLong(String.valueOf(message.getObjectProperty(DELAY)).strip());
-            if (delay > MAX_DELAY) {
-                warn("Lockstep shortens an " + DELAY + " to its longest delay, " + MAX_DELAY + " ms");
-            }
-            return Math.min(delay, MAX_DELAY);
+            return Long.parseLong(textOf(message, DELAY));
         } catch (NumberFormatException e) {
-            warn("Lockstep ignores an " + DELAY + " that is no whole number of milliseconds");
-            return 0;
+            throw Failures.because(new MessageFormatException("the property " + DELAY + " must be a whole number of milliseconds"), e);
         }
     }
 
-    private static void warn(String text) {
-        if (WARNED.add(text)) {
-            LOG.log(System.Logger.Level.WARNING, text);
-        }
+    /** A missing or blank property means the same as 0. */
+    private static String textOf(Message message, String name) throws JMSException {
+        String text = message.propertyExists(name) ? Objects.toString(message.getObjectProperty(name), "").strip() : "";
+        return text.isEmpty() ? "0" : text;
     }
 }

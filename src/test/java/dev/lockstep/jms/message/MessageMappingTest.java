@@ -35,7 +35,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.springframework.test.util.ReflectionTestUtils;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MessageMappingTest {
     private static final List<Object> VALUES = List.of(true, (byte) -1, (short) 2, 3, Long.MIN_VALUE, Float.NaN, -0.0, "a\0\"ü");
@@ -168,8 +169,8 @@ class MessageMappingTest {
 
     @Test
     void takesTheDelayOfActiveMqClassic() throws Exception {
-        Map<Object, Long> delays = Map.of(5000L, 5000L, 5001, 5001L, "5002", 5002L, -1, 0L, "soon", 0L,
-            Long.MAX_VALUE, Ack.MAX_DELAY.toMillis());
+        Map<Object, Long> delays = Map.of(5000L, 5000L, 5001, 5001L, "5002", 5002L, -1, 0L,
+            Ack.MAX_DELAY.toMillis(), Ack.MAX_DELAY.toMillis());
         for (Map.Entry<Object, Long> delay : delays.entrySet()) {
             Message message = new JmsTextMessage("text");
             message.setObjectProperty("AMQ_SCHEDULED_DELAY", delay.getKey());
@@ -182,17 +183,16 @@ class MessageMappingTest {
             MessageMapping.push(brief, Destinations.queue("q"), Sending.USUAL.with(DeliveryMode.PERSISTENT, 4, 1000)).ttl());
     }
 
-    /** JBoss Modules swallows the log in the tests' JVM. */
-    @Test
-    void warnsOfTheRepetitionsOfActiveMqClassic() throws Exception {
-        Object warnings = ReflectionTestUtils.getField(ClassicScheduling.class, "WARNED");
+    @ParameterizedTest
+    @CsvSource({"AMQ_SCHEDULED_CRON,0 * * * *", "AMQ_SCHEDULED_PERIOD,1000", "AMQ_SCHEDULED_REPEAT,-1", "AMQ_SCHEDULED_DELAY,soon",
+        "AMQ_SCHEDULED_DELAY,1.5", "AMQ_SCHEDULED_DELAY,9223372036854775807"})
+    void refusesTheSchedulingOfActiveMqClassicThatItCannotDo(String name, String value) throws Exception {
         Message message = new JmsTextMessage("text");
-        push(message);
-        assertFalse(warnings.toString().contains("AMQ_SCHEDULED_CRON"));
+        message.setStringProperty(name, value);
+        assertThrows(JMSException.class, () -> push(message));
 
-        message.setStringProperty("AMQ_SCHEDULED_CRON", "0 * * * *");
-        assertEquals("0 * * * *", sent(message, "").getStringProperty("AMQ_SCHEDULED_CRON"));
-        assertTrue(warnings.toString().contains("AMQ_SCHEDULED_CRON"));
+        message.setIntProperty(name, 0);
+        assertEquals(Duration.ZERO, push(message).delay());
     }
 
     @Test
