@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class MessageSelector implements Predicate<Head> {
     private static final Pattern UNSUPPORTED = Pattern.compile(
-        "\\b((?i:XPATH|XQUERY)|JMSXDeliveryCount|JMSRedelivered|AMQ(Priority|Expiration|Durable|Timestamp|Size|UserID|Address))\\b");
+        "--|\\b((?i:XPATH|XQUERY)|JMSXDeliveryCount|JMSRedelivered|AMQ(Priority|Expiration|Durable|Timestamp|Size|UserID|Address))\\b");
 
     private final @Nullable String text;
     private final @Nullable BooleanExpression condition;
@@ -40,7 +40,7 @@ public final class MessageSelector implements Predicate<Head> {
             throw new InvalidSelectorException("the selector \"" + text + "\" has " + unsupported.group() + ", which is not supported");
         }
         try {
-            return new MessageSelector(text, SelectorParser.parse(text));
+            return new MessageSelector(text, SelectorParser.parse(NotPrecedence.asInSql(text)));
         } catch (FilterException e) {
             String why = String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()).lines().findFirst().orElse("");
             throw Failures.because(new InvalidSelectorException("the selector \"" + text + "\" is invalid: " + why), e);

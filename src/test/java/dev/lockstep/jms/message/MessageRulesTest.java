@@ -207,6 +207,21 @@ class MessageRulesTest {
         JMSPriority = 4 and JMSDeliveryMode = 'PERSISTENT' | true
         JMSType = 'order' and JMSCorrelationID is null  | true
         JMSMessageID like 'ID:%' and JMSTimestamp > 0   | true
+        NOT color = 'blue'                              | true
+        not color = 'red'                               | false
+        NOT size > 9 AND NOT color LIKE 'b%'            | true
+        NOT size > 9 AND color = 'blue'                 | false
+        NOT size = 7 OR urgent                          | true
+        NOT missing IS NULL                             | false
+        NOT color IS NOT NULL                           | false
+        NOT missing = 'red'                             | false
+        NOT NOT color = 'red'                           | true
+        NOT size BETWEEN 1 AND (2 + 3) AND urgent       | true
+        NOT size NOT BETWEEN 1 AND 9                    | true
+        NOT color IN ('blue', 'not or (')               | true
+        urgent AND (NOT (size + 1) * 2 = 7 OR missing)  | true
+        NOT (urgent AND NOT color = 'red') AND size = 7 | true
+        NOT /* or */ color = 'a--b'                     | true
         """)
     void selects(String selector, boolean isSelected) throws Exception {
         Message message = new JmsTextMessage("a");
@@ -231,7 +246,7 @@ class MessageRulesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"color =", "color == 'red'", "color = 'red", "(size = 1", "size between 1", "color in ()",
-        "color like 7", "and = 1"})
+        "color like 7", "and = 1", "not", "not size = 7)", "size = 7 -- small"})
     void refusesASelectorThatIsNone(String selector) {
         assertThrows(InvalidSelectorException.class, () -> MessageSelector.of(selector));
     }
