@@ -215,9 +215,9 @@ public class DeadLetterRepository extends PipelineRepository {
     public record Stored(UUID id, String queue, String partition, String group, String transactionId, UUID traceId, String producerSub,
                          String payload, String headers, Short priority, String replayOf, String whyUnreadable, boolean isEncrypted) {
         /** A replayed message does not expire, and begins a new trace context. */
-        MessageAttributes attributes(boolean isForItsGroup) {
+        MessageAttributes attributes(boolean keepsTransactionId, boolean isForItsGroup) {
             return new MessageAttributes(traceId, producerSub, null, headers, priority == null ? null : Long.valueOf(priority), null, null,
-                null, null, replayOf == null && !isForItsGroup ? transactionId : replayOf, isForItsGroup ? group : null);
+                null, null, replayOf == null && !keepsTransactionId ? transactionId : replayOf, isForItsGroup ? group : null);
         }
     }
 

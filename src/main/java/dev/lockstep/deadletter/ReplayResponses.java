@@ -41,13 +41,13 @@ public class ReplayResponses {
     /** The body, which may be empty; names are trimmed. A message for one group stays in its partition, where the group has its place. */
     record Request(@Pattern(regexp = NOT_BLANK, message = BLANK) String queue,
                    @Pattern(regexp = NOT_BLANK, message = BLANK) String partition,
-                   boolean onlyFailedGroup) {
+                   Boolean onlyFailedGroup) {
         /** @param payload null for that of the dead letter */
         Target target(JsonValue payload) {
-            if (onlyFailedGroup && (queue != null || partition != null)) {
+            if (Boolean.TRUE.equals(onlyFailedGroup) && (queue != null || partition != null)) {
                 throw new Refusal(ErrorCode.BAD_REQUEST, "with onlyFailedGroup the message goes to its own partition");
             }
-            return new Target(queue == null ? null : queue.strip(), partition == null ? null : partition.strip(), onlyFailedGroup,
+            return new Target(queue == null ? null : queue.strip(), partition == null ? null : partition.strip(), Audience.of(onlyFailedGroup),
                 payload == null ? null : payload.text());
         }
     }
@@ -73,7 +73,7 @@ public class ReplayResponses {
             return ErrorResponse.response(ErrorCode.RETRY, new NotReplayed(ErrorCode.RETRY, "Maintenance mode is enabled; replay is paused"));
         }
         try {
-            Target target = new String(body, StandardCharsets.UTF_8).isBlank() ? Target.origin(false)
+            Target target = new String(body, StandardCharsets.UTF_8).isBlank() ? Target.origin(Audience.FAILED_GROUP)
                 : requests.readWithJson(body, Request.class, "payload")
                     .target(JsonBody.parse(body, 1, ErrorCode.BAD_REQUEST).field("payload"));
             if (target.queue() != null) {

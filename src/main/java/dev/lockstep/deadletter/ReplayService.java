@@ -34,8 +34,8 @@ import java.util.stream.IntStream;
 /**
  * Replays dead letters (contract section F.1): pushes the message again, and deletes the dead letter, in one transaction.
  *
- * <p>For all groups the message is a new one, whose transactionId names the dead letter. For the failed group alone it keeps its
- * transactionId, by which workers know what they have done already; the cursors of the other groups pass it.
+ * <p>The message is a new one, whose transactionId names the dead letter. With {@code onlyFailedGroup} it keeps its transactionId, by which
+ * workers know what they have done already. If it is for one group, the cursors of the other groups pass it.
  */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.REQUIRED)
@@ -58,12 +58,17 @@ public class ReplayService {
     /**
      * Where the message goes; a null queue or partition is the one that it came from.
      *
-     * @param onlyFailedGroup whether only the group gets it whose dead letter it is. A timer's message, which no group has had yet, is for all
      * @param payload JSON text that the message has instead of its own, or null
      */
-    public record Target(String queue, String partition, boolean onlyFailedGroup, String payload) {
-        static Target origin(boolean onlyFailedGroup) {
-            return new Target(null, null, onlyFailedGroup, null);
+    public record Target(String queue, String partition, Audience audience, String payload) {
+        static Target origin(Audience audience) {
+            return new Target(null, null, audience, null);
+        }
+
+        /** A timer's message, which no group has had yet, is for all. So is one that goes to another partition. */
+        boolean isForGroupOf(Stored deadLetter) {
+            return audience != Audience.ALL_GROUPS && !DeadLetterWriteRepository.NO_GROUPS.contains(deadLetter.group())
+                && (queue == null || queue.equals(deadLetter.queue())) && (partition == null || partition.equals(deadLetter.partition()));
         }
     }
 
@@ -106,14 +111,15 @@ public class ReplayService {
      */
     public List<Replay> replayAll(Caller caller, List<UUID> ids, Target target) {
         List<Stored> found = deadLetters.find(caller.tenant(), ids);
-        String group = found.stream().findFirst().orElseThrow(ReplayService::gone).group();
-        String onlyGroup = target.onlyFailedGroup() && !DeadLetterWriteRepository.NO_GROUPS.contains(group) ? group : null;
+        Stored first = found.stream().findFirst().orElseThrow(ReplayService::gone);
+        String onlyGroup = target.isForGroupOf(first) ? first.group() : null;
         if (onlyGroup != null && !deadLetters.areRead(ids)) {
-            throw new Refusal(ErrorCode.CONFLICT, "the group " + onlyGroup + " does not exist any more: replay the message for all groups");
+            throw new Refusal(ErrorCode.CONFLICT, "the group " + onlyGroup + " does not exist any more: replay the message for all groups,"
+                + " with \"onlyFailedGroup\":false");
         }
-        List<NewMessage> again = found.stream().map(deadLetter -> message(deadLetter, target, onlyGroup != null)).toList();
+        List<NewMessage> again = found.stream().map(deadLetter -> message(deadLetter, target)).toList();
         again.forEach(this::requireStorable);
-        Origin origin = onlyGroup == null ? Origin.REPLAY : Origin.REPLAY_FOR_GROUP;
+        Origin origin = keepsTransactionId(first, target) ? Origin.REPLAY_FOR_GROUP : Origin.REPLAY;
         PushState locked = appends.lock(origin, caller.tenant(), again);
         Pipeline writing = new Pipeline();
         List<PushDecision.Result> pushed = appends.write(writing, origin, caller.tenant(), List.of(again), locked);
@@ -126,7 +132,7 @@ public class ReplayService {
             throw gone();
         }
         if (onlyGroup != null) {
-            cursors.passOfGroup(writing, pushed.stream().collect(Collectors.groupingBy(
+            cursors.passOfGroup(writing, pushed.stream().filter(one -> one.status() == Status.QUEUED).collect(Collectors.groupingBy(
                 one -> locked.partitions().get(one.message().target()).id(),
                 Collectors.summarizingLong(one -> one.original().offset()))), onlyGroup);
         }
@@ -139,8 +145,12 @@ public class ReplayService {
         return new Copy(deadLetter.id(), partition.queueId(), partition.id(), pushed.original().offset());
     }
 
-    /** For all groups, the transactionId names the dead letter, so that a second replay is a duplicate. */
-    static NewMessage message(Stored deadLetter, Target target, boolean keepsTransactionId) {
+    private static boolean keepsTransactionId(Stored deadLetter, Target target) {
+        return target.audience() == Audience.FAILED_GROUP_WITH_OWN_ID && target.isForGroupOf(deadLetter);
+    }
+
+    static NewMessage message(Stored deadLetter, Target target) {
+        boolean keepsTransactionId = keepsTransactionId(deadLetter, target);
         if (deadLetter.whyUnreadable() != null && target.payload() == null) {
             throw new Refusal(ErrorCode.CONFLICT, "the payload cannot be decrypted, so only a replay with a new payload is possible. "
                 + deadLetter.whyUnreadable());
@@ -149,8 +159,8 @@ public class ReplayService {
         return new NewMessage(null, target.queue() == null ? deadLetter.queue() : target.queue(),
             target.partition() == null ? origin : target.partition(),
             keepsTransactionId ? deadLetter.transactionId() : TRANSACTION_ID_PREFIX + deadLetter.id(),
-            deadLetter.attributes(keepsTransactionId), target.payload() == null ? deadLetter.payload() : target.payload(),
-            deadLetter.isEncrypted() ? Encryption.ALWAYS : Encryption.AS_QUEUE);
+            deadLetter.attributes(keepsTransactionId, target.isForGroupOf(deadLetter)),
+            target.payload() == null ? deadLetter.payload() : target.payload(), deadLetter.isEncrypted() ? Encryption.ALWAYS : Encryption.AS_QUEUE);
     }
 
     private void requireStorable(NewMessage message) {

@@ -21,31 +21,32 @@ class DeadLetterTest {
 
     @Test
     void replaysToTheOriginOrToTrimmedNames() {
-        assertEquals(Target.origin(false), new Request(null, null, false).target(null));
-        assertEquals(Target.origin(true), new Request(null, null, true).target(null));
-        assertEquals(new Target("q 1", "p", false, null), new Request(" q 1 ", "p\t", false).target(null));
+        assertEquals(Target.origin(Audience.ALL_GROUPS), new Request(null, null, false).target(null));
+        assertEquals(Target.origin(Audience.FAILED_GROUP), new Request(null, null, null).target(null));
+        assertEquals(Target.origin(Audience.FAILED_GROUP_WITH_OWN_ID), new Request(null, null, true).target(null));
+        assertEquals(new Target("q 1", "p", Audience.ALL_GROUPS, null), new Request(" q 1 ", "p\t", false).target(null));
     }
 
     @Test
     void makesANewMessageWhoseTransactionIdNamesTheDeadLetter() {
         UUID trace = UUID.randomUUID();
         Stored deadLetter = new Stored(ID, "orders", "p", "billing", "t 1", trace, "svc", "{\"n\": 1}", null, null, null, null, false);
-        NewMessage message = ReplayService.message(deadLetter, Target.origin(false), false);
+        NewMessage message = ReplayService.message(deadLetter, Target.origin(Audience.FAILED_GROUP));
 
         assertEquals("orders/p", message.queue() + "/" + message.partition());
         assertEquals("dlq:" + ID, message.transactionId());
-        assertEquals("t 1", ReplayService.message(deadLetter, Target.origin(true), true).transactionId());
+        assertEquals("t 1", ReplayService.message(deadLetter, Target.origin(Audience.FAILED_GROUP_WITH_OWN_ID)).transactionId());
         assertEquals("{\"n\": 1}", message.payload());
         assertEquals(trace, message.attributes().traceId());
         assertEquals("svc", message.attributes().producerSub());
-        assertEquals("other", ReplayService.message(deadLetter, new Target("other", null, false, null), false).queue());
-        assertEquals("p", ReplayService.message(deadLetter, new Target("other", null, false, null), false).partition());
+        assertEquals("other", ReplayService.message(deadLetter, new Target("other", null, Audience.FAILED_GROUP, null)).queue());
+        assertEquals("p", ReplayService.message(deadLetter, new Target("other", null, Audience.FAILED_GROUP, null)).partition());
     }
 
     @Test
     void usesTheDefaultPartitionWhenTheOriginIsGone() {
         Stored deadLetter = new Stored(ID, "orders", null, "billing", "t", null, null, "1", null, null, null, null, false);
-        assertEquals("Default", ReplayService.message(deadLetter, Target.origin(false), false).partition());
+        assertEquals("Default", ReplayService.message(deadLetter, Target.origin(Audience.FAILED_GROUP)).partition());
     }
 
     @Test

@@ -20,6 +20,8 @@ import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replays for the failed group alone, and replays of many. */
 @ArquillianTest
@@ -126,8 +128,40 @@ class ReplayIT {
         assertEquals(409, replayFirst(ONLY_FAILED).status());
         assertEquals(400, replayFirst(Map.of("onlyFailedGroup", true, "partition", "q")).status());
         assertEquals(1, letters().size());
-        assertEquals("moved", replayFirst(Map.of()).json().get("result").textValue());
+        assertEquals(409, replayFirst(Map.of()).status());
+        assertEquals("moved", replayFirst(Map.of("onlyFailedGroup", false)).json().get("result").textValue());
         assertEquals(2, read("other").size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"alone", "by its address", "into its own partition", "by a filter"})
+    void givesAMessageToTheFailedGroupByDefault(String how) {
+        broker.push(queue, "p", "a", 1);
+        JsonNode failed = bury("mail");
+        assertEquals(List.of("a"), read("billing"));
+        String id = "dlq:" + letters().at("/0/id").textValue();
+
+        Response replay = switch (how) {
+            case "alone" -> replayFirst(null);
+            case "by its address" -> broker.http().post("/api/v1/messages/" + failed.get("partitionId").asText() + "/a/retry", Map.of());
+            case "into its own partition" -> replayFirst(Map.of("queue", queue, "partition", "p"));
+            default -> broker.http().post("/api/v1/dlq/replay", Map.of("queue", queue));
+        };
+
+        assertEquals(200, replay.status(), replay::text);
+        assertEquals(List.of(id), read("mail"));
+        assertEquals(List.of(), read("billing"));
+    }
+
+    @Test
+    void givesAMessageInAnotherPartitionToAllGroups() {
+        broker.push(queue, "p", "a", 1);
+        bury("mail");
+        assertEquals(List.of("a"), read("billing"));
+
+        String id = replayFirst(Map.of("partition", "other")).json().at("/replayedAs/transaction_id").textValue();
+
+        assertEquals(List.of(List.of(id), List.of(id)), List.of(read("mail"), read("billing")));
     }
 
     @Test

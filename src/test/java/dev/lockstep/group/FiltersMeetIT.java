@@ -46,7 +46,8 @@ class FiltersMeetIT {
         queue.push("pay", "transactionId", "order-7");
         for (int i = 0; i < 2; i++) {
             queue.ack(queue.one("where", "transactionId prefix 'order-'"), "dlq");
-            Http.ofTestServer().post("/api/v1/dlq/" + queue.deadLetters().get(0).get("id").asText() + "/replay", Map.of());
+            Http.ofTestServer().post("/api/v1/dlq/" + queue.deadLetters().get(0).get("id").asText() + "/replay",
+                Map.of("onlyFailedGroup", false));
         }
         assertEquals(List.of("pay"), queue.drain("g"));
         assertEquals(List.of(), queue.pop("consumerGroup", "others", "where", "transactionId !prefix 'order-'"));

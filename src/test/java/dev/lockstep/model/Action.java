@@ -238,7 +238,8 @@ enum Action {
         }
         Letters.Seen letter = history.dice.among(history.letters);
         boolean onlyFailedGroup = history.dice.percent(50);
-        JsonNode answer = ok(history.queue.post("dlq/" + letter.id() + "/replay", Map.of("onlyFailedGroup", onlyFailedGroup)));
+        Map<String, Object> body = onlyFailedGroup && history.dice.percent(50) ? Map.of() : Map.of("onlyFailedGroup", onlyFailedGroup);
+        JsonNode answer = ok(history.queue.post("dlq/" + letter.id() + "/replay", body));
         String id = answer.at("/replayedAs/transaction_id").asText();
         history.log("replay %s%s -> %s@%s", letter.place(), onlyFailedGroup ? " for its group" : "", id, answer.at("/replayedAs/offset"));
         require(answer.path("result").asText().equals("moved"), "the replay answers %s", answer);
