@@ -40,7 +40,6 @@ public class LateStartWarning {
         return !starts.hasOlderMessages(tenant, one.queue(), one.group()) ? Optional.empty()
             : Optional.of("The new group " + one.group() + " starts at the end of the queue " + one.queue() + ", and skips the messages"
                 + " that are already there. To get them, seek the group to an earlier time (docs/api/groups.md). To choose where a group"
-                + " starts, pop with subscriptionMode=all or new, set subscription in @QueueHandler, or set"
-                + " LOCKSTEP_DEFAULT_SUBSCRIPTION_MODE");
+                + " starts, pop with subscriptionMode=all or new, or set LOCKSTEP_DEFAULT_SUBSCRIPTION_MODE");
     }
 }

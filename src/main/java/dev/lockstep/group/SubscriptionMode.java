@@ -11,6 +11,8 @@ public enum SubscriptionMode {
     ALL,
     /** At the first message created at or after the group's registration. */
     NEW,
+    /** Like {@link #NEW}, and stored as that, but only the operator has chosen it. */
+    NEW_BY_SETTING,
     /** Like {@link #NEW}, and stored as that, but neither the consumer nor the operator has chosen it. */
     NEW_UNASKED,
     /** At the first message created at or after an instant that the group names. */
@@ -27,12 +29,22 @@ public enum SubscriptionMode {
     /** The mode of a consumer that names none. */
     public static SubscriptionMode byDefault(Settings settings) {
         SubscriptionMode mode = of(settings.text(Setting.DEFAULT_SUBSCRIPTION_MODE));
-        return mode == NEW && !settings.isGiven(Setting.DEFAULT_SUBSCRIPTION_MODE) ? NEW_UNASKED : mode;
+        return mode != NEW ? mode : settings.isGiven(Setting.DEFAULT_SUBSCRIPTION_MODE) ? NEW_BY_SETTING : NEW_UNASKED;
+    }
+
+    /** The mode of a handler that names none. */
+    public static SubscriptionMode ofHandlers(Settings settings) {
+        return settings.isGiven(Setting.DEFAULT_SUBSCRIPTION_MODE) ? byDefault(settings) : ALL;
     }
 
     /** Whether the group starts at its registration. */
     public boolean isNew() {
-        return this == NEW || this == NEW_UNASKED;
+        return this == NEW || isNewByDefault();
+    }
+
+    /** Whether it does so although the consumer has named no mode. */
+    public boolean isNewByDefault() {
+        return this == NEW_BY_SETTING || this == NEW_UNASKED;
     }
 
     /** Whether the word says which mode is meant. */

@@ -61,7 +61,7 @@ public final class HandlerQueue {
          */
         public HandlerQueue of(String queue, String group, @Nullable Boolean fromStart, int batch, long leaseSeconds,
                                @Nullable String where) {
-            SubscriptionMode mode = fromStart == null ? SubscriptionMode.byDefault(settings)
+            SubscriptionMode mode = fromStart == null ? SubscriptionMode.ofHandlers(settings)
                 : fromStart ? SubscriptionMode.ALL : SubscriptionMode.NEW;
             return new HandlerQueue(this, PopTarget.queue(queue), PopRequest.ofHandler(group, mode, batch, leaseSeconds, where));
         }

@@ -140,7 +140,7 @@ class PopRequestTest {
     void takesTheServersModeByDefault() {
         Map<String, String> all = Map.of("DEFAULT_SUBSCRIPTION_MODE", "all");
         assertEquals(SubscriptionMode.ALL, requestWith(all).subscription().mode());
-        assertEquals(SubscriptionMode.NEW, requestWith(Map.of("DEFAULT_SUBSCRIPTION_MODE", "new")).subscription().mode());
+        assertEquals(SubscriptionMode.NEW_BY_SETTING, requestWith(Map.of("DEFAULT_SUBSCRIPTION_MODE", "new")).subscription().mode());
         assertEquals(SubscriptionMode.NEW, requestWith(all, "subscriptionMode", "new").subscription().mode());
     }
 

@@ -2,7 +2,7 @@ package dev.lockstep.worker.spi;
 
 /** Where a new group starts to read its queue. */
 public enum Subscribe {
-    /** Where the server's setting {@code lockstep.default-subscription-mode} says. */
+    /** At the first stored message, unless the operator has set {@code lockstep.default-subscription-mode}. */
     DEFAULT,
     /** At the first stored message. */
     ALL,

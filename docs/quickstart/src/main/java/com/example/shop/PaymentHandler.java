@@ -6,14 +6,13 @@ import dev.lockstep.worker.spi.HandlerContext;
 import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.MessageHandler;
 import dev.lockstep.worker.spi.QueueHandler;
-import dev.lockstep.worker.spi.Subscribe;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 
 /** Records the payment of each order. The ack of the message, the payment, the receipt and the end of the reminder are one commit. */
 @ApplicationScoped
-@QueueHandler(queue = "shop-orders", group = "payments", subscription = Subscribe.ALL)
+@QueueHandler(queue = "shop-orders", group = "payments")
 public class PaymentHandler implements MessageHandler<OrderPlaced> {
     @PersistenceContext
     private EntityManager entities;

@@ -5,13 +5,12 @@ import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.MessageHandler;
 import dev.lockstep.worker.spi.Mode;
 import dev.lockstep.worker.spi.QueueHandler;
-import dev.lockstep.worker.spi.Subscribe;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.lang.System.Logger.Level;
 
 /** Sends receipts. A mail cannot be rolled back, so this handler runs outside any transaction. After a crash it can get a message again. */
 @ApplicationScoped
-@QueueHandler(queue = "shop-receipts", group = "mail", subscription = Subscribe.ALL, mode = Mode.REGULAR)
+@QueueHandler(queue = "shop-receipts", group = "mail", mode = Mode.REGULAR)
 public class ReceiptHandler implements MessageHandler<OrderPlaced> {
     private static final System.Logger LOG = System.getLogger(ReceiptHandler.class.getName());
 
