@@ -4,10 +4,13 @@ import dev.lockstep.claim.ClaimDecision;
 import dev.lockstep.claim.PopRequest;
 import dev.lockstep.claim.PopTarget;
 import dev.lockstep.filter.WhereParser;
+import dev.lockstep.group.FirstPositionRepository;
 import dev.lockstep.group.GroupTraitsRepository;
 import dev.lockstep.group.GroupTraitsRepository.Traits;
 import dev.lockstep.group.MatchCountJob;
 import dev.lockstep.group.Registration;
+import dev.lockstep.message.PartitionName;
+import dev.lockstep.platform.Names;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
@@ -16,8 +19,10 @@ import dev.lockstep.ready.ReadinessIndexes;
 import dev.lockstep.step.Ack;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Compares what a pop says of its group with the group's registration. Must not be called inside a transaction. */
 @NullMarked
@@ -25,6 +30,8 @@ import org.jspecify.annotations.NullMarked;
 public class PopGroups {
     @Inject
     private GroupTraitsRepository traits;
+    @Inject
+    private FirstPositionRepository positions;
     @Inject
     private ReadinessIndexes indexes;
     @Inject
@@ -59,6 +66,21 @@ public class PopGroups {
                     + "; POST /api/v1/consumer-groups/{group}/subscription changes it");
         }
         counts.wake();
+    }
+
+    /**
+     * Stores the position of a group that pops one partition and names no mode. It would otherwise miss what is pushed between its pops.
+     *
+     * @param since when the pop has looked at the partition; null if it has not yet
+     */
+    void keepPosition(Caller caller, PopTarget target, PopRequest request, @Nullable Instant since) {
+        if (request.subscription().mode().isNewByDefault() && !request.group().equals(Ack.QUEUE_MODE)) {
+            Names.requireFit(target.queue(), target.partition());
+            transactions.prepare(() -> {
+                positions.keep(caller.tenant(), new PartitionName(target.queue(), target.partition()), request.group(), since);
+                return true;
+            });
+        }
     }
 
     /** The marks of a response. If the pop has looked at no partition, it asks the database, unless the group is known to have none. */

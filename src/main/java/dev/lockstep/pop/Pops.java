@@ -1,5 +1,6 @@
 package dev.lockstep.pop;
 
+import dev.lockstep.claim.Candidate;
 import dev.lockstep.claim.Delivery;
 import dev.lockstep.claim.PopRequest;
 import dev.lockstep.claim.PopTarget;
@@ -88,7 +89,11 @@ public class Pops {
         }
         admit(caller, target, request);
         if (target.isPinned()) {
-            return attemptPinned(caller, target, request);
+            Delivery delivery = attemptPinned(caller, target, request);
+            if (delivery.isEmpty() && delivery.decision().candidates().stream().noneMatch(Candidate::hasCursor)) {
+                groups.keepPosition(caller, target, request, delivery.decision().nextCreatedAt());
+            }
+            return delivery;
         }
         ReadinessIndex index = indexes.of(caller.tenant(), target, request.group());
         Delivery delivery = attempt(index, request);
@@ -231,6 +236,7 @@ public class Pops {
         }
         admit(caller, pop.target(), request);
         if (pop.target().isPinned()) {
+            groups.keepPosition(caller, pop.target(), request, null);
             return new StepPop(pop.target(), request, null, PopCall.named(caller.tenant(), request, pop.target()));
         }
         ReadinessIndex index = indexes.of(caller.tenant(), pop.target(), request.group());
