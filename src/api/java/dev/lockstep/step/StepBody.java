@@ -41,6 +41,9 @@ public final class StepBody {
         if (ack.delay() != null) {
             node.put("delayMs", ack.delay().toMillis());
         }
+        if (ack.prefersBackoff()) {
+            node.put("preferBackoff", true);
+        }
         return ack.consumerGroup().equals(Ack.QUEUE_MODE) ? node : node.put("consumerGroup", ack.consumerGroup());
     }
 

@@ -23,7 +23,7 @@ public final class AckParser {
 
     /** The fields of an ack. */
     public static final KnownNames FIELDS = KnownNames.of("field of an ack", "transactionId", "partitionId", "consumerGroup", "leaseId",
-            "status", "error", "delayMs", "offset")
+            "status", "error", "delayMs", "preferBackoff", "offset")
         .advising("use status", "success", "ok", "failed", "requeue")
         .advising("use error", "reason", "errorMessage");
     /** For an ack that was refused and names no group. */
@@ -96,16 +96,21 @@ public final class AckParser {
         Long partitionId = partitionId(text(item, "partitionId", where));
         Ack ack = new Ack(transactionId, partitionId == null ? NO_PARTITION : partitionId, group, text(item, "leaseId", where),
             knownStatus(item, where), text(item, "error", where), delay(item, where, ErrorCode.BAD_BODY));
-        return withOffset(ack, item, where, ErrorCode.BAD_BODY);
+        return withOptions(ack, item, where, ErrorCode.BAD_BODY);
     }
 
-    /** Adds the field {@code offset} to an ack, if its JSON has it. */
-    public static Ack withOffset(Ack ack, JsonValue json, String where, ErrorCode ifInvalid) {
+    /** Adds the fields {@code offset} and {@code preferBackoff} to an ack, if its JSON has them. */
+    public static Ack withOptions(Ack ack, JsonValue json, String where, ErrorCode ifInvalid) {
         JsonValue value = json.fieldOrNull("offset");
         if (value != null && (!value.isLong() || value.asLong() < 0)) {
             throw new Refusal(ifInvalid, where + ": offset must be an integer from 0, as the pop returned it");
         }
-        return value == null ? ack : ack.offset(value.asLong());
+        JsonValue prefers = json.fieldOrNull("preferBackoff");
+        if (prefers != null && !prefers.isBoolean()) {
+            throw new Refusal(ifInvalid, where + ": preferBackoff must be true or false");
+        }
+        Ack placed = value == null ? ack : ack.offset(value.asLong());
+        return prefers != null && prefers.is(Kind.TRUE) ? placed.delayWithoutBackoff(ack.delay()) : placed;
     }
 
     /** The field {@code delayMs} of an ack; null without it. */

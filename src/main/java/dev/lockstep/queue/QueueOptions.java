@@ -16,7 +16,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * The options of a queue (contract section B.2), one field each. The field's name is the option's name in JSON and, in snake case, its
@@ -220,10 +219,6 @@ public class QueueOptions {
 
     long maxBacklog() {
         return maxBacklog;
-    }
-
-    Optional<RetryBackoff> backoff() {
-        return Optional.ofNullable(retryBackoff);
     }
 
     boolean encryptionEnabled() {

@@ -273,7 +273,7 @@ public final class StepParser {
         Ack ack = new Ack(text(element, "transactionId", where), partitionId(element, where), group == null ? null : group.stringOrNull(),
             lease, AckParser.status(status, index), text(element, "error", where), AckParser.delay(element, where, ErrorCode.BAD_REQUEST));
         check(ack, where);
-        return AckParser.withOffset(ack, element, where, ErrorCode.BAD_REQUEST);
+        return AckParser.withOptions(ack, element, where, ErrorCode.BAD_REQUEST);
     }
 
     /** A number that is too large for a partition id names no partition, which is found out later. */

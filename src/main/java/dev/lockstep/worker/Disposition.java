@@ -28,8 +28,9 @@ import java.util.stream.Stream;
  * @param reason what a dead letter records, or null
  * @param failed whether the handler failed; otherwise it decided this itself
  * @param failure what was thrown, or null
+ * @param prefersBackoff whether the queue's back-off replaces the delay, if there is one
  */
-public record Disposition(Action action, long delayMillis, String reason, boolean failed, Throwable failure) {
+public record Disposition(Action action, long delayMillis, String reason, boolean failed, Throwable failure, boolean prefersBackoff) {
     private static final int MAX_REASON_CHARS = 2000;
     private static final int MAX_CAUSES = 4;
     private static final int MAX_WRAPPERS = 20;
@@ -38,6 +39,10 @@ public record Disposition(Action action, long delayMillis, String reason, boolea
 
     /** {@code SKIP} undoes the work and completes the message. */
     enum Action { COMPLETE, ARCHIVE, SKIP, RETRY, SNOOZE, DEAD_LETTER, ABANDON }
+
+    Disposition(Action action, long delayMillis, String reason, boolean failed, Throwable failure) {
+        this(action, delayMillis, reason, failed, failure, false);
+    }
 
     /** Undoes everything, without counting the attempt. */
     static Disposition abandoned(String reason) {
@@ -51,7 +56,7 @@ public record Disposition(Action action, long delayMillis, String reason, boolea
 
     /** A failure that counts as an attempt. */
     static Disposition failed(String reason, Throwable failure, HandlerPlan.RetryRule retry, int attempt) {
-        return new Disposition(Action.RETRY, retry.delayAfter(attempt), cut(reason), true, failure);
+        return new Disposition(Action.RETRY, retry.delayAfter(attempt), cut(reason), true, failure, retry.prefersBackoff());
     }
 
     private static Disposition deadLetter(String reason, Throwable failure) {
@@ -159,7 +164,8 @@ public record Disposition(Action action, long delayMillis, String reason, boolea
         return switch (action) {
             case COMPLETE, ARCHIVE, SKIP -> held.ack();
             case DEAD_LETTER -> held.ack().deadLetter(reason);
-            case RETRY -> held.ack().failed(reason).delay(Duration.ofMillis(delayMillis));
+            case RETRY -> prefersBackoff ? held.ack().failed(reason).delayWithoutBackoff(Duration.ofMillis(delayMillis))
+                : held.ack().failed(reason).delay(Duration.ofMillis(delayMillis));
             case SNOOZE -> held.ack().retry().delay(Duration.ofMillis(delayMillis));
             case ABANDON -> throw new IllegalStateException("an abandoned message is released, not settled");
         };

@@ -247,8 +247,8 @@ final class HandlerCall {
         if (kind == Kind.DEAD_LETTERED) {
             log(System.Logger.Level.ERROR, "is a dead letter: " + disposition.reason(), disposition.failure());
         } else if (kind == Kind.RETRIED && disposition.failed()) {
-            log(System.Logger.Level.WARNING, "failed, next attempt in " + disposition.delayMillis() + " ms: " + disposition.reason(),
-                disposition.failure());
+            log(System.Logger.Level.WARNING, "failed, next attempt in " + disposition.delayMillis() + " ms"
+                + (disposition.prefersBackoff() ? ", unless the queue has a retryBackoff: " : ": ") + disposition.reason(), disposition.failure());
         }
     }
 

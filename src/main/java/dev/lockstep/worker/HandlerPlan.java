@@ -198,19 +198,25 @@ record HandlerPlan(String name, String queue, String group, Boolean fromStart, M
         return plans.stream().filter(HandlerPlan::isTransactional).mapToInt(HandlerPlan::concurrency).sum();
     }
 
-    /** The checked {@link Retry} of a handler. */
-    record RetryRule(long delayMillis, double multiplier, long maxDelayMillis, List<Class<? extends Throwable>> deadLetterOn) {
+    /** The checked {@link Retry} of a handler. If it sets no pauses, those of the queue's back-off are preferred. */
+    record RetryRule(long delayMillis, double multiplier, long maxDelayMillis, List<Class<? extends Throwable>> deadLetterOn,
+                     boolean prefersBackoff) {
         private static final double MAX_MULTIPLIER = 100;
+        private static final double USUAL_MULTIPLIER = 2;
+        private static final long USUAL_DELAY_MILLIS = 1000;
+        private static final long USUAL_MAX_DELAY_MILLIS = 60_000;
 
         /** @throws IllegalArgumentException if a number is out of range */
         static RetryRule of(Retry retry) {
-            HandlerResult.requireDelay(Duration.ofMillis(retry.delayMillis()));
-            HandlerResult.requireDelay(Duration.ofMillis(retry.maxDelayMillis()));
+            long first = retry.delayMillis() == Retry.UNSET ? USUAL_DELAY_MILLIS : retry.delayMillis();
+            long longest = retry.maxDelayMillis() == Retry.UNSET ? USUAL_MAX_DELAY_MILLIS : retry.maxDelayMillis();
+            HandlerResult.requireDelay(Duration.ofMillis(first));
+            HandlerResult.requireDelay(Duration.ofMillis(longest));
             if (!(retry.multiplier() >= 1 && retry.multiplier() <= MAX_MULTIPLIER)) {
                 throw new IllegalArgumentException("the multiplier must be 1 to 100, not " + retry.multiplier());
             }
-            long maxDelay = Math.max(retry.delayMillis(), retry.maxDelayMillis());
-            return new RetryRule(retry.delayMillis(), retry.multiplier(), maxDelay, List.of(retry.deadLetterOn()));
+            return new RetryRule(first, retry.multiplier(), Math.max(first, longest), List.of(retry.deadLetterOn()),
+                retry.delayMillis() == Retry.UNSET && retry.maxDelayMillis() == Retry.UNSET && retry.multiplier() == USUAL_MULTIPLIER);
         }
 
         /** Milliseconds between an attempt, starting at 1, and the next. */

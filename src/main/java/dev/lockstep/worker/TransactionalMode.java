@@ -259,7 +259,9 @@ public class TransactionalMode {
         uncounted.forget(call);
         call.report(disposition, outcome);
         boolean comesAgain = outcome == Kind.RETRIED || outcome == Kind.ABANDONED;
-        return comesAgain ? Ending.after(Duration.ofMillis(disposition.delayMillis())) : afterSettling(call);
+        // the next look at the partition finds out how long the queue's back-off is
+        Duration delay = disposition.prefersBackoff() ? Duration.ZERO : Duration.ofMillis(disposition.delayMillis());
+        return comesAgain ? Ending.after(delay) : afterSettling(call);
     }
 
     private static Ending afterSettling(HandlerCall call) {

@@ -15,7 +15,6 @@ import dev.lockstep.platform.deployment.PayaraSessions;
 import dev.lockstep.platform.metrics.ConnectionPool;
 import dev.lockstep.pop.ReleaseRetries;
 import dev.lockstep.pull.Pulls;
-import dev.lockstep.queue.IgnoredBackoffWarning;
 import dev.lockstep.schedule.AbandonedScheduleWarning;
 import dev.lockstep.schedule.ScheduleDefinition;
 import dev.lockstep.schedule.ScheduleJob;
@@ -86,8 +85,6 @@ public class WorkerRuntime extends HandlerHost {
     private AbandonedScheduleWarning abandonedSchedules;
     @Inject
     private DeclaredQueues declared;
-    @Inject
-    private IgnoredBackoffWarning ignoredBackoff;
     @Inject
     private HeldMessages messages;
     @Inject
@@ -165,8 +162,6 @@ public class WorkerRuntime extends HandlerHost {
         });
         handlers.forEach(HandlerWarnings::checkNames);
         handlers.forEach(handler -> HandlerWarnings.of(handler).forEach(text -> LOG.log(System.Logger.Level.WARNING, text)));
-        workers.stream().map(Worker::plan).forEach(plan -> ignoredBackoff.check(plan.name(), plan.queue(), plan.retry().delayMillis(),
-            plan.retry().multiplier(), plan.retry().maxDelayMillis()));
         starting.forEach(Worker::open);
         checkStarts();
     }

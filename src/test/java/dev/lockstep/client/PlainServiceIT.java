@@ -15,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Semaphore;
@@ -76,35 +75,6 @@ class PlainServiceIT {
         }
     }
 
-    /** Handles two messages of each queue whose name has one of these endings, and waits for its checks. */
-    public static final class BackingOff {
-        public static void main(String[] arguments) throws InterruptedException {
-            LockstepClient client = new LockstepClient(URI.create(arguments[0]));
-            for (String ending : List.of("-none", "-off", "-alike", "-own", "-followed", "-ignored")) {
-                Subscription usual = Subscription.to(arguments[1] + ending, "g");
-                Semaphore handled = new Semaphore(0);
-                Consumer consumer = client.consume(switch (ending) {
-                    case "-own" -> usual.backoff(Duration.ofSeconds(5), Duration.ofMinutes(1));
-                    case "-followed" -> usual.backoffOfQueue();
-                    default -> usual;
-                }, (message, delivery) -> {
-                    handled.release();
-                    return null;
-                });
-                for (int i = 0; i < 2; i++) {
-                    client.apply(new Step().push(usual.queue(), i));
-                    System.out.println("handled: " + handled.tryAcquire(60, TimeUnit.SECONDS));
-                }
-                consumer.close();
-            }
-            for (Thread thread : Thread.getAllStackTraces().keySet()) {
-                if (thread.getName().startsWith("lockstep-advice")) {
-                    thread.join();
-                }
-            }
-        }
-    }
-
     /** The step of each message pushes the receipt that its payload names. All but those called "alone" also write a marker. */
     public static final class Duplicating {
         public static void main(String[] arguments) throws InterruptedException {
@@ -145,16 +115,6 @@ class PlainServiceIT {
     @Test
     void warnsIfItsThreadsShareOneOrderedPartition() throws IOException {
         assertPrints(run(Crowded.class), "WARNING: Queue " + queue + ": only one of 4 threads works", "partition Default");
-    }
-
-    @Test
-    void warnsOnceIfItIgnoresTheBackoffOfItsQueue() throws IOException {
-        Map<String, Integer> longer = Map.of("initialMs", 1000);
-        Map.of("-off", Map.of("initialMs", 0), "-alike", Map.of("initialMs", 1000, "maxMs", 60_000), "-own", longer, "-followed", longer,
-            "-ignored", longer).forEach((ending, backoff) -> assertEquals(200, Broker.ofTestServer().http()
-                .post("/api/v1/configure", Map.of("queue", queue + ending, "options", Map.of("retryBackoff", backoff))).status()));
-
-        assertWarnsOnce(run(BackingOff.class), "Queue " + queue + "-ignored: this consumer ignores", "backoffOfQueue()");
     }
 
     @Test

@@ -67,28 +67,11 @@ class AdviceIT {
             broker.pop(queue.name(), "consumerGroup=filtered&where=data%3D1");
         }
         start(queue, Map.of("group", "handler"));
+        broker.pop(queue.name(), "consumerGroup=last");
 
-        List<String> warnings = awaitWarnings(queue.name(), "group handler ");
-        assertEquals(List.of("plain", "filtered", "handler"),
+        List<String> warnings = awaitWarnings(queue.name(), "group last ");
+        assertEquals(List.of("plain", "filtered", "last"),
             warnings.stream().map(line -> line.replaceFirst("WARN\\w* The new group (\\w+) .*subscriptionMode=all.*", "$1")).toList());
-    }
-
-    @Test
-    void warnsOnceOfAHandlerThatIgnoresTheBackoffOfItsQueue() {
-        TestQueue queue = new TestQueue();
-        TestQueue off = new TestQueue("retryBackoff", Map.of("initialMs", 0));
-        TestQueue alike = new TestQueue("retryBackoff", Map.of("initialMs", 1000, "maxMs", 60_000));
-        TestQueue overridden = new TestQueue("retryBackoff", Map.of("initialMs", 1000));
-        TestQueue ignored = new TestQueue("retryBackoff", Map.of("initialMs", 1000));
-        List.of(queue, off, alike).forEach(one -> start(one, Map.of()));
-        start(overridden, Map.of("delayMillis", 5000L));
-
-        start(ignored, Map.of());
-
-        List<String> warnings = awaitWarnings(ignored.name(), "retryBackoff");
-        assertEquals(1, warnings.size(), warnings::toString);
-        assertTrue(warnings.get(0).matches("WARN.*AdviceIT.*@Retry.*"), warnings::toString);
-        List.of(queue, off, alike, overridden).forEach(one -> assertEquals(List.of(), about(one.name())));
     }
 
     private void start(TestQueue queue, Map<String, ?> options) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.core.exc.StreamReadException;
 
 class DispositionTest {
-    private static final RetryRule PLAN = new RetryRule(100, 3, 1000, List.of(ArithmeticException.class));
+    private static final RetryRule PLAN = new RetryRule(100, 3, 1000, List.of(ArithmeticException.class), false);
 
     @DeadLettered
     private static class Hopeless extends RuntimeException {

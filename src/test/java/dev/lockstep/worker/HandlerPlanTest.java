@@ -188,7 +188,7 @@ class HandlerPlanTest {
 
     private static HandlerPlan plan(Mode mode, int concurrency) {
         return new HandlerPlan("h", "q", "g", true, mode, concurrency, 1, true, 0, Duration.ZERO,
-            new HandlerPlan.RetryRule(0, 1, 0, List.of()), true, null);
+            new HandlerPlan.RetryRule(0, 1, 0, List.of(), false), true, null);
     }
 
     @Test

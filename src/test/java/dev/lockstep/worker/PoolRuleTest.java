@@ -22,7 +22,7 @@ class PoolRuleTest {
 
     private static HandlerPlan plan(int concurrency) {
         return new HandlerPlan("h", "q", "g", true, Mode.TRANSACTIONAL, concurrency, 1, true, 0, Duration.ZERO,
-            new HandlerPlan.RetryRule(0, 1, 0, List.of()), true, null);
+            new HandlerPlan.RetryRule(0, 1, 0, List.of(), false), true, null);
     }
 
     private static PoolRule rule(int reserved, int beans, int each, int pool) {
