@@ -34,13 +34,13 @@ import org.springframework.validation.annotation.Validated;
 @NullMarked
 interface PayloadValidation {
     PayloadValidation NONE = payload -> { };
-    String NO_VALIDATOR = "does not validate its payload, because there is no jakarta.validation.Validator."
+    String NO_VALIDATOR = "it cannot validate its payload, because there is no jakarta.validation.Validator."
         + " Add spring-boot-starter-validation, or remove @Valid or @Validated from the parameter";
 
     /** Throws an {@link IllegalArgumentException} that names the violations. */
     void check(@Nullable Object payload);
 
-    /** Warns if the parameter asks for a validation that cannot work. */
+    /** Throws an {@link IllegalArgumentException} if the parameter asks for a validation that cannot work. */
     static PayloadValidation of(MethodParameter parameter, Class<?> bean, ListableBeanFactory beans, Consumer<String> warnings) {
         Method method = Objects.requireNonNull(parameter.getMethod());
         List<AnnotatedType> types = Stream.of(method, ClassUtils.getInterfaceMethodIfPossible(method, bean))
@@ -53,16 +53,13 @@ interface PayloadValidation {
         Class<?>[] groups = Stream.of(own.isPresent(Validated.class) ? own.get(Validated.class).synthesize() : null,
                 AnnotationUtils.findAnnotation(method, Validated.class), ofClass)
             .filter(Objects::nonNull).findFirst().map(Validated::value).orElseGet(() -> new Class<?>[0]);
-        if (!ClassUtils.isPresent("jakarta.validation.Validator", PayloadValidation.class.getClassLoader())) {
-            warnings.accept(NO_VALIDATOR);
-            return NONE;
-        }
-        Optional<PayloadValidation> validation = Constraints.find(beans, groups, warnings);
-        if (validation.isPresent() && ofClass != null && types.stream().anyMatch(PayloadValidation::isMessageOfValid)) {
+        Assert.isTrue(ClassUtils.isPresent("jakarta.validation.Validator", PayloadValidation.class.getClassLoader()), NO_VALIDATOR);
+        PayloadValidation validation = Constraints.of(beans, groups);
+        if (ofClass != null && types.stream().anyMatch(PayloadValidation::isMessageOfValid)) {
             warnings.accept("is in a @Validated class, whose validation fails each call because it cannot look into a Message."
                 + " Put @Valid before the parameter, instead of inside its type");
         }
-        return validation.orElse(NONE);
+        return validation;
     }
 
     private static boolean isMessageOfValid(AnnotatedType type) {
@@ -101,15 +98,14 @@ interface PayloadValidation {
             messages = new ViolationMessages(validator);
         }
 
-        static Optional<PayloadValidation> find(ListableBeanFactory beans, Class<?>[] groups, Consumer<String> warnings) {
+        static PayloadValidation of(ListableBeanFactory beans, Class<?>[] groups) {
             Validator validator = beans.getBeanProvider(Validator.class).getIfUnique();
             if (validator != null && hasProvider(validator)) {
-                return Optional.of(new Constraints(validator, groups));
+                return new Constraints(validator, groups);
             }
             List<String> names = List.of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, Validator.class));
-            warnings.accept(validator != null || names.size() < 2 ? NO_VALIDATOR
-                : "does not validate its payload, because there are several Validator beans: " + names + ". Mark one as @Primary");
-            return Optional.empty();
+            throw new IllegalArgumentException(validator != null || names.size() < 2 ? NO_VALIDATOR
+                : "it cannot validate its payload, because there are several Validator beans: " + names + ". Mark one as @Primary");
         }
 
         /** Spring MVC registers a validator even if the application has only the API of Bean Validation. */

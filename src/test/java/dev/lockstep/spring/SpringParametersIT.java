@@ -218,14 +218,6 @@ class SpringParametersIT extends OnSharedServer {
             .registerBean(name, Validator.class, validator, definition -> definition.setPrimary(isPrimary)));
     }
 
-    private void assertWarnsAndDoesNotValidate(String remedy) {
-        queue.push(new Payment(0));
-        try (Output output = new Output()) {
-            assertEquals(List.of("0"), callsOf(Paying.class));
-            output.assertOneWarning(remedy);
-        }
-    }
-
     private List<String> errors() {
         return queue.deadLetters().stream().map(letter -> letter.path("errorMessage").asText()).sorted().toList();
     }
@@ -300,8 +292,8 @@ class SpringParametersIT extends OnSharedServer {
     }
 
     @SpringTest
-    void withoutAValidatorItWarns() {
-        assertWarnsAndDoesNotValidate("Add spring-boot-starter-validation");
+    void withoutAValidatorItDoesNotStart() {
+        application.assertRefused("Add spring-boot-starter-validation", Paying.class);
     }
 
     /** Spring MVC registers such a bean if the application has only the API of Bean Validation. */
@@ -312,14 +304,14 @@ class SpringParametersIT extends OnSharedServer {
             validator.setValidationProviderResolver(List::of);
             return validator;
         });
-        assertWarnsAndDoesNotValidate("Add spring-boot-starter-validation");
+        application.assertRefused("Add spring-boot-starter-validation", Paying.class);
     }
 
     @SpringTest
-    void ofSeveralValidatorsItTakesThePrimaryOneOrWarns() {
+    void ofSeveralValidatorsItTakesThePrimaryOneOrDoesNotStart() {
         addValidator("first", false, LocalValidatorFactoryBean::new);
         addValidator("second", false, LocalValidatorFactoryBean::new);
-        assertWarnsAndDoesNotValidate("[first, second]. Mark one as @Primary");
+        application.assertRefused("[first, second]. Mark one as @Primary", Paying.class);
 
         addValidator("third", true, () -> Validation.buildDefaultValidatorFactory().getValidator());
         queue.pushAll(List.of(new Payment(0), new Payment(1)));
