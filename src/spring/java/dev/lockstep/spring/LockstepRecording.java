@@ -23,7 +23,7 @@ public final class LockstepRecording {
     @Bean
     RecordedPushes lockstepRecordedPushes(ListableBeanFactory beans, Environment environment) {
         return new RecordedPushes(payloads(beans), beans.getBeanNamesForType(PlatformTransactionManager.class).length > 0,
-            environment.getProperty("lockstep.recording.strict", Boolean.class, false));
+            environment.getProperty("lockstep.recording.strict", Boolean.class, true));
     }
 
     @Bean

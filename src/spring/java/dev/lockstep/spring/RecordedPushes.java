@@ -21,8 +21,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * Records the pushes and timers of the {@link LockstepTemplate} in tests with {@code lockstep.enabled=false} or {@link LockstepRecording}.
  * An entry appears immediately, and is removed if its transaction rolls back. The last {@value #MOST} entries are kept.
  *
- * <p>An entry that the database would reject with the server's default limits is recorded with a warning. With
- * {@code lockstep.recording.strict=true}, it throws as in production instead.
+ * <p>An entry that the database would reject with the server's default limits throws as in production. With
+ * {@code lockstep.recording.strict=false}, it is recorded with a warning instead.
  */
 @NullMarked
 public final class RecordedPushes {
@@ -153,8 +153,8 @@ public final class RecordedPushes {
                 }
                 throw e;
             }
-            String warning = ("The database would refuse this push or timer for the queue " + queue + ": " + e.getMessage()
-                + ". Set lockstep.recording.strict=true to make the test fail").replaceAll("[\\p{Cntrl}\\v]+", " ");
+            String warning = ("The database would refuse this push or timer for the queue " + queue + ": " + e.getMessage())
+                .replaceAll("[\\p{Cntrl}\\v]+", " ");
             if (!warning.equals(lastWarning)) {
                 LOG.warn(warning);
             }

@@ -22,7 +22,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.function.Executable;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
-import org.springframework.core.env.MapPropertySource;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -101,9 +100,9 @@ class SpringRecordingIT extends OnSharedServer {
     }
 
     @SpringTest
-    void inStrictModeItRefusesWhatTheSqlFunctionsRefuse() {
+    void itRefusesWhatTheSqlFunctionsRefuse() {
         addLimits();
-        Application strict = new Application().with("lockstep.recording.strict", true);
+        Application strict = new Application();
         try (ConfigurableApplicationContext real = strict.start();
              ConfigurableApplicationContext recording = strict.with("lockstep.enabled", false).start()) {
             assertAll(accepted.keySet().stream().map(name -> (Executable) () -> {
@@ -135,9 +134,10 @@ class SpringRecordingIT extends OnSharedServer {
     }
 
     @SpringTest
-    void otherwiseItRecordsThePushAndNamesTheLimit() {
+    void ifItIsNotStrictItRecordsThePushAndNamesTheLimit() {
         try (Output output = new Output();
-             ConfigurableApplicationContext context = new Application().withoutDatabase().with("lockstep.enabled", false).start()) {
+             ConfigurableApplicationContext context = new Application().withoutDatabase().with("lockstep.enabled", false)
+                 .with("lockstep.recording.strict", false).start()) {
             LockstepTemplate lockstep = context.getBean(LockstepTemplate.class);
             lockstep.push(queue, "fine");
             assertEquals(List.of(), output.linesWith(queue));
@@ -152,9 +152,8 @@ class SpringRecordingIT extends OnSharedServer {
     }
 
     @SpringTest(BootVersion.THREE)
-    void aStrictSliceRecordsNothingOfARefusedList() {
+    void aSliceRecordsNothingOfARefusedList() {
         try (AnnotationConfigApplicationContext slice = new AnnotationConfigApplicationContext()) {
-            slice.getEnvironment().getPropertySources().addFirst(new MapPropertySource("test", Map.of("lockstep.recording.strict", true)));
             slice.register(LockstepRecording.class);
             slice.refresh();
             assertThrows(DataIntegrityViolationException.class,

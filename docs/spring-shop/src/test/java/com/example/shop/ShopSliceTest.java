@@ -11,7 +11,7 @@ import org.springframework.boot.data.jpa.test.autoconfigure.DataJpaTest;
 import org.springframework.context.annotation.Import;
 
 /** On H2, without a server. */
-@DataJpaTest(properties = "lockstep.recording.strict=true")
+@DataJpaTest
 @Import({Shop.class, LockstepRecording.class})
 class ShopSliceTest {
     @Autowired
