@@ -59,11 +59,15 @@ record ListenerStarter(LockstepClient client, DataSourcePoolMetadataProvider poo
         Subscription subscription = listener.subscription();
         try {
             if (!subscription.group().isEmpty() && client.registerGroup(subscription) && subscription.where().isBlank()) {
-                LOG.warn("The listener " + listener.name() + " has no where, but the stored filter of its group still applies. To remove"
-                    + " the filter, send a blank where to POST /api/v1/consumer-groups/" + subscription.group() + "/subscription");
+                // a filter that was changed to a blank one is stored as an empty list
+                client.registerGroup(subscription.where("[]"));
             }
         } catch (CallFailedException e) {
             String refusal = "the @LockstepListener " + listener.name() + " is refused: its where ";
+            if (e.code().equals("where_mismatch") && subscription.where().isBlank()) {
+                throw new IllegalStateException(refusal + "is missing, but " + e.getMessage() + ". Repeat that filter in the listener, or"
+                    + " send a blank where to that route", e);
+            }
             switch (e.code()) {
                 case "bad_where" -> throw new IllegalStateException(refusal + "is invalid: " + e.getMessage(), e);
                 case "where_mismatch" -> throw new IllegalStateException(refusal + "differs from that of the group " + subscription.group()

@@ -188,9 +188,11 @@ class SpringConventionsIT extends OnSharedServer {
         try (ConfigurableApplicationContext context = application.start(Filtered.class)) {
             assertEquals(List.of(3), callsOf(context));
         }
-        try (Output output = new Output()) {
-            application.with("where", "").start(Filtered.class).close();
-            assertEquals(1, output.linesWith("the stored filter of its group still applies").size());
+        application.with("where", "").assertRefused("Repeat that filter in the listener, or send a blank where", Filtered.class);
+        Broker.ofTestServer().http().post("/api/v1/consumer-groups/g/subscription", Map.of("queue", queue.name(), "where", ""));
+        queue.push(4);
+        try (ConfigurableApplicationContext context = application.start(Filtered.class)) {
+            assertEquals(List.of(4), callsOf(context));
         }
         application.with("where", "data or").assertRefused("its where is invalid", Filtered.class);
         Broker.ofTestServer().http().post("/api/v1/pull/open", Map.of("queue", queue.name(), "consumerGroup", "plain"));
