@@ -4,12 +4,15 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.step.Timer;
 import dev.lockstep.testing.Quiet;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
@@ -20,8 +23,10 @@ import org.jspecify.annotations.NullMarked;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.dao.DataAccessException;
+import org.springframework.dao.InvalidDataAccessApiUsageException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.event.TransactionPhase;
@@ -69,6 +74,20 @@ class SpringAfterCompletionIT extends OnSharedServer {
     @SpringTest
     void aPushCommitsByItselfWithJpa() {
         check(new Application().withJpa().with("spring.datasource.hikari.auto-commit", true));
+    }
+
+    @SpringTest
+    void aPushAfterAnEntityThatCannotBeWrittenThrows() {
+        Row.createTable();
+        try (ConfigurableApplicationContext context = new Application().withJpa().start(Events.class)) {
+            Cases cases = new Cases(context);
+            EntityManager entities = SharedEntityManagerCreator.createSharedEntityManager(context.getBean(EntityManagerFactory.class));
+            cases.assertPushes(queue -> cases.afterCommit(() -> {
+                entities.persist(new Row());
+                assertThrows(InvalidDataAccessApiUsageException.class, () -> cases.lockstep.push(queue, "without its row"));
+            }));
+            assertEquals(List.of(), Row.names());
+        }
     }
 
     @SpringTest
