@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.lockstep.internal.PayloadCodecs;
+import dev.lockstep.internal.WriteLosses;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Type;

@@ -16,8 +16,8 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Makes {@code Message.as}, {@code Push.to} and {@code Timer.schedule} use the application's {@link PayloadConverter} with the
- * {@link LossChecks}, unless the application has chosen a {@link PayloadMapper} for them.
+ * Makes {@code Message.as}, {@code Push.to} and {@code Timer.schedule} use the application's {@link PayloadConverter},
+ * unless the application has chosen a {@link PayloadMapper} for them.
  */
 @NullMarked
 final class ApplicationCodec implements PayloadCodecs.Codec, AutoCloseable {
@@ -31,7 +31,7 @@ final class ApplicationCodec implements PayloadCodecs.Codec, AutoCloseable {
 
     ApplicationCodec(ConfigurableListableBeanFactory beans) {
         classLoader = beans.getBeanClassLoader();
-        converter = SingletonSupplier.of(() -> LossChecks.addTo(beans.getBean(PayloadConverter.class), beans))::obtain;
+        converter = SingletonSupplier.of(() -> beans.getBean(PayloadConverter.class))::obtain;
         hasPayloadMapper = ServiceLoader.load(PayloadMapper.class, classLoader).stream().findAny().isPresent();
     }
 

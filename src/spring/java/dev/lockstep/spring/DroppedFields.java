@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
 import org.springframework.beans.BeanUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** Warns once for each class of a payload whose fields Jackson leaves out unasked. */
+/** Warns once for each class of a payload whose fields Jackson cannot set. */
 @NullMarked
 final class DroppedFields {
     private static final Log LOG = LogFactory.getLog(PayloadConverter.class);

@@ -5,13 +5,11 @@ import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerBuilder;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.ser.BeanSerializerBuilder;
-import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import dev.lockstep.internal.HiddenFields;
+import dev.lockstep.internal.WriteLosses;
 import dev.lockstep.step.ForeignMappings;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.NullMarked;
@@ -22,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 record Jackson2Converter(ObjectMapper mapper) implements AdjustableConverter {
     @Override
     public String write(Object value) throws JsonProcessingException {
-        return ForeignMappings.addTo(mapper).writeValueAsString(value);
+        return WriteLosses.write(ForeignMappings.addTo(mapper), value);
     }
 
     @Override
@@ -49,13 +47,6 @@ record Jackson2Converter(ObjectMapper mapper) implements AdjustableConverter {
     @Override
     public AdjustableConverter reportingTo(DroppedFields dropped) {
         SimpleModule module = new SimpleModule(DroppedFields.class.getName());
-        module.setSerializerModifier(new BeanSerializerModifier() {
-            @Override
-            public BeanSerializerBuilder updateBuilder(SerializationConfig config, BeanDescription bean, BeanSerializerBuilder builder) {
-                dropped.report(bean.getBeanClass(), HiddenFields.of(config, bean));
-                return builder;
-            }
-        });
         module.setDeserializerModifier(new BeanDeserializerModifier() {
             @Override
             public BeanDeserializerBuilder updateBuilder(DeserializationConfig config, BeanDescription bean,
@@ -67,6 +58,6 @@ record Jackson2Converter(ObjectMapper mapper) implements AdjustableConverter {
                 return builder;
             }
         });
-        return new Jackson2Converter(mapper.copy().registerModule(module));
+        return new Jackson2Converter(mapper.copy().registerModules(module, WriteLosses.module()));
     }
 }

@@ -18,7 +18,6 @@ import tools.jackson.databind.AnnotationIntrospector;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.deser.BeanDeserializerBuilder;
@@ -29,8 +28,6 @@ import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
-import tools.jackson.databind.ser.BeanSerializerBuilder;
-import tools.jackson.databind.ser.ValueSerializerModifier;
 
 /** Converts with the mapper of Jackson 3, as Spring Boot 4 has it. */
 @NullMarked
@@ -54,7 +51,7 @@ record Jackson3Converter(JsonMapper mapper) implements AdjustableConverter {
 
     @Override
     public String write(Object value) {
-        return mapper.writeValueAsString(value);
+        return Jackson3WriteLosses.write(mapper, value);
     }
 
     @Override
@@ -81,24 +78,7 @@ record Jackson3Converter(JsonMapper mapper) implements AdjustableConverter {
     @Override
     public AdjustableConverter reportingTo(DroppedFields dropped) {
         return new Jackson3Converter(mapper.rebuild().addModule(new SimpleModule(DroppedFields.class.getName())
-            .setSerializerModifier(new Writing(dropped)).setDeserializerModifier(new Reading(dropped))).build());
-    }
-
-    private static final class Writing extends ValueSerializerModifier {
-        private static final long serialVersionUID = 1;
-
-        private final transient DroppedFields dropped;
-
-        Writing(DroppedFields dropped) {
-            this.dropped = dropped;
-        }
-
-        @Override
-        public BeanSerializerBuilder updateBuilder(SerializationConfig config, BeanDescription.Supplier bean,
-                                                   BeanSerializerBuilder builder) {
-            dropped.report(bean.getBeanClass(), hiddenFields(config, bean.get()));
-            return builder;
-        }
+            .setSerializerModifier(new Jackson3WriteLosses()).setDeserializerModifier(new Reading(dropped))).build());
     }
 
     private static final class Reading extends ValueDeserializerModifier {
@@ -122,7 +102,7 @@ record Jackson3Converter(JsonMapper mapper) implements AdjustableConverter {
     }
 
     /** What {@link HiddenFields#of} is for Jackson 2. */
-    private static List<Field> hiddenFields(MapperConfig<?> config, BeanDescription bean) {
+    static List<Field> hiddenFields(MapperConfig<?> config, BeanDescription bean) {
         AnnotationIntrospector annotations = config.getAnnotationIntrospector();
         if (annotations.findPropertyInclusionByName(config, bean.getClassInfo()).getIncluded() != null) {
             return List.of();

@@ -3,9 +3,9 @@ package dev.lockstep.spring;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Fallback;
 import org.springframework.core.env.Environment;
@@ -21,14 +21,14 @@ public final class LockstepRecording {
     private static final Log LOG = LogFactory.getLog(LockstepRecording.class);
 
     @Bean
-    RecordedPushes lockstepRecordedPushes(ListableBeanFactory beans, Environment environment) {
+    RecordedPushes lockstepRecordedPushes(ConfigurableListableBeanFactory beans, Environment environment) {
         return new RecordedPushes(payloads(beans), beans.getBeanNamesForType(PlatformTransactionManager.class).length > 0,
             environment.getProperty("lockstep.recording.strict", Boolean.class, true));
     }
 
     @Bean
     @Fallback
-    LockstepTemplate lockstepRecordingTemplate(BeanFactory beans) {
+    LockstepTemplate lockstepRecordingTemplate(ConfigurableListableBeanFactory beans) {
         return new LockstepTemplate(payloads(beans));
     }
 
@@ -37,7 +37,7 @@ public final class LockstepRecording {
         return () -> LOG.warn("Lockstep is not enabled. Nothing is delivered: pushes are only recorded, and no listener runs");
     }
 
-    private static PayloadConverter payloads(BeanFactory beans) {
+    private static PayloadConverter payloads(ConfigurableListableBeanFactory beans) {
         return beans.getBeanProvider(PayloadConverter.class).getIfAvailable(() -> PayloadConverters.of(beans));
     }
 

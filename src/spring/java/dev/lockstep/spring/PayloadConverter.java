@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A {@code Json} is sent unchanged. The values of keys and {@code Json.of} use Lockstep's own mapper. A {@code PayloadMapper} applies
  * everywhere except in the template and to listener parameters.
  *
- * <p>With Spring Boot's defaults, a decimal in a {@code Map<String, Object>} is a {@code Double}. {@code Message.as}, {@code Step.push},
- * {@code Push.to} and {@code Timer.schedule} keep the offset of a time, reject 10.5 for an int, and warn of a field that is left out. A
- * property such as {@code spring.jackson.time-zone}, a mapper bean or a bean of this type overrides that.
+ * <p>With Spring Boot's defaults, a decimal in a {@code Map<String, Object>} is a {@code Double}. Unlike in a controller, a time
+ * keeps its offset, 10.5 is rejected for an int, and writing a value throws if one of its fields would be left out. A property such as
+ * {@code spring.jackson.time-zone}, a mapper bean or a bean of this type overrides that.
  */
 @NullMarked
 public interface PayloadConverter {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.util.ClassUtils;
 
@@ -24,7 +25,11 @@ final class PayloadConverters {
     private PayloadConverters() {
     }
 
-    static PayloadConverter of(BeanFactory beans) {
+    static PayloadConverter of(ConfigurableListableBeanFactory beans) {
+        return LossChecks.addTo(find(beans), beans);
+    }
+
+    private static PayloadConverter find(BeanFactory beans) {
         if (HAS_JACKSON_3) {
             PayloadConverter three = Jackson3Converter.find(beans);
             if (three != null) {

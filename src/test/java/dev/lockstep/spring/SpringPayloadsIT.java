@@ -1,6 +1,7 @@
 package dev.lockstep.spring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -71,11 +72,26 @@ class SpringPayloadsIT extends OnSharedServer {
 
     static class Card {
         public String holder = "Ada";
-        private String pin = "4711";
+        private String pin;
+
+        Card() {
+        }
+
+        Card(String secret) {
+            pin = secret;
+        }
+    }
+
+    static class Secret {
+        private final String pin;
+
+        Secret(String secret) {
+            pin = secret;
+        }
     }
 
     static class Wallet {
-        public List<Object> cards = List.of(new Card());
+        public List<Object> cards = List.of(new Card("4711"));
     }
 
     /** It loses nothing that its author has not chosen to leave out. */
@@ -182,12 +198,13 @@ class SpringPayloadsIT extends OnSharedServer {
     }
 
     @SpringTest
-    void aFieldWithoutGetterIsDroppedWithOneWarning() {
-        for (Function<Object, String> writer : WRITERS) {
-            assertWarnsOnce(() -> assertEquals("{\"cards\":[{\"holder\":\"Ada\"}]}", writer.apply(new Wallet())));
-        }
-        assertWarnsOnce(() -> assertEquals("4711", read("{\"holder\":\"Bob\",\"pin\":\"0815\"}", Card.class).pin));
-        assertWarnsOnce(() -> read(WRITERS.get(0).apply(new Card()), Card.class));
+    void aFieldWithoutGetterFailsAPushAndGetsOneWarningWhenItIsRead() {
+        with(application("Jackson"), () -> WRITERS.forEach(writer -> {
+            assertTrue(assertThrows(IllegalArgumentException.class, () -> writer.apply(new Wallet())).getMessage().contains("pin"));
+            assertThrows(IllegalArgumentException.class, () -> writer.apply(new Secret("4711")));
+            assertEquals("{\"holder\":\"Ada\"}", writer.apply(new Card(null)));
+        }));
+        assertWarnsOnce(() -> assertNull(read("{\"holder\":\"Bob\",\"pin\":\"0815\"}", Card.class).pin));
     }
 
     private static void assertWarnsOnce(Runnable conversion) {
@@ -223,7 +240,7 @@ class SpringPayloadsIT extends OnSharedServer {
             () -> assertThrows(UnreadablePayloadException.class, () -> read("10.0", int.class)));
         try (Output output = new Output()) {
             with(application("Jackson").with("spring.jackson.visibility.field", "any"),
-                () -> assertTrue(WRITERS.get(0).apply(new Card()).contains("4711")));
+                () -> assertTrue(WRITERS.get(0).apply(new Card("4711")).contains("4711")));
             assertEquals(List.of(), output.linesWith(WARNING));
         }
     }
@@ -247,21 +264,23 @@ class SpringPayloadsIT extends OnSharedServer {
         for (Class<?> own : List.of(mapper, OwnConverter.class)) {
             try (Output output = new Output(); ConfigurableApplicationContext context = application("Jackson").start(own)) {
                 assertReads("Z", true);
-                WRITERS.forEach(writer -> assertEquals("{\"holder\":\"Ada\"}", writer.apply(new Card())));
+                WRITERS.forEach(writer -> assertEquals("{\"holder\":\"Ada\"}", writer.apply(new Card("4711"))));
                 assertEquals(List.of(), output.linesWith(WARNING));
             }
         }
     }
 
     @SpringTest
-    void listenersAndTheTemplateConvertAsControllersDo() throws Exception {
-        try (Output output = new Output(); ConfigurableApplicationContext context = application("Jackson").start()) {
-            assertEquals(OffsetDateTime.parse(NOON), read(DUE, Due.class).dueAt());
+    void listenersAndTheTemplateHaveTheSameChecks() throws Exception {
+        try (ConfigurableApplicationContext context = application("Jackson").start()) {
             PayloadConverter converter = context.getBean(PayloadConverter.class);
-            assertEquals(new Due(OffsetDateTime.parse("2026-06-01T10:00:00Z")), converter.read(DUE, Due.class));
-            assertEquals(10, converter.read("10.5", int.class));
-            assertEquals("{\"holder\":\"Ada\"}", converter.write(new Card()));
-            assertEquals(List.of(), output.linesWith(WARNING));
+            assertEquals(new Due(OffsetDateTime.parse(NOON)), converter.read(DUE, Due.class));
+            assertThrows(Exception.class, () -> converter.read("10.5", int.class));
+            assertThrows(IllegalArgumentException.class, () -> converter.write(new Card("4711")));
+
+            PayloadConverter ofControllers = isBoot4() ? Jackson3Converter.find(context) : new Jackson2Converter(context.getBean(ObjectMapper.class));
+            assertEquals(10, ofControllers.read("10.5", int.class));
+            assertEquals("{\"holder\":\"Ada\"}", ofControllers.write(new Card("4711")));
         }
     }
 
