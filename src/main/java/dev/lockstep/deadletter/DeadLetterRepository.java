@@ -262,7 +262,7 @@ public class DeadLetterRepository extends PipelineRepository {
     /** The dead letters of a queue, or with null of the tenant, and their partitions, counted. */
     public DeadLetters count(UUID tenant, String queue, List<TopError> errors) {
         Object[] counts = entities.createQuery("select count(d), count(distinct d.partitionId) from DeadLetter d "
-            + "join Queue q on q.id = d.queueId where q.tenant = :tenant and (:queue is null or q.name = :queue)", Object[].class)
+            + "join Queue q on q.id = d.queueId where q.tenant = :tenant and (cast(:queue as String) is null or q.name = :queue)", Object[].class)
             .setParameter("tenant", tenant).setParameter("queue", queue).getSingleResult();
         return new DeadLetters((Long) counts[0], (Long) counts[1], errors);
     }

@@ -337,6 +337,8 @@ public final class Pipeline {
     void runOn(Connection connection, Schema schema) {
         SingleRow form = form();
         try (PreparedStatement statement = connection.prepareStatement(schema.sql(form.sql()))) {
+            // with a defaultRowFetchSize, each statement would lock only so many rows before the next one runs
+            statement.setFetchSize(0);
             for (int i = 0; i < parameters.size(); i++) {
                 bind(statement, form, i);
             }
