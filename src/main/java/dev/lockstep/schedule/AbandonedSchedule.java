@@ -23,7 +23,8 @@ public record AbandonedSchedule(String name, String queue, @Nullable String cons
         // an application outside the server names its group only if runs must not overlap
         boolean knowsGroup = deployment != null || !overlap || !group.equals(Ack.QUEUE_MODE);
         return new AbandonedSchedule(name, queue, knowsGroup ? group : null, deployment, LogText.of("The schedule " + name + " still"
-            + " pushes to the queue " + queue + ", but no running instance of " + owner.orElse("its application") + " declares it. If"
+            + " exists for the queue " + queue + ", but no running instance of " + owner.orElse("its application") + " declares it. It runs"
+            + " whenever no declared schedule has the same queue, partition and group. If"
             + " that application is gone, or has been replaced by a new version, remove the schedule with " + deleteRequestFor(name) + ". "
             + adviceOnStableName(deployment)));
     }

@@ -64,7 +64,7 @@ public class AbandonedScheduleWarning implements Polled {
                 Map.Entry<String, Reader> pair = Map.entry(schedule.name(), reader);
                 if (schedule.feeds(reader.queue(), reader.group()) && found.add(pair) && !warned.contains(pair)) {
                     LOG.log(System.Logger.Level.WARNING,
-                        LogText.of("The handler " + reader.handler() + " gets runs that it may not expect. " + schedule.advice()));
+                        LogText.of("The handler " + reader.handler() + " may get runs that it does not expect. " + schedule.advice()));
                 }
             }
         }

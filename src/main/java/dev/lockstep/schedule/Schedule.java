@@ -177,6 +177,11 @@ public class Schedule {
         return paused;
     }
 
+    /** Whether the code of an application has declared it. */
+    boolean isDeclared() {
+        return declaredBy != null || leases != null;
+    }
+
     boolean isLeased(Instant now) {
         return new ScheduleLeases(leases).isAnyActive(now);
     }
@@ -275,7 +280,7 @@ public class Schedule {
             WireTime.micros(runsFrom), WireTime.micros(runsUntil), overlap, consumerGroup, missed, paused,
             runs.limit(SHOWN_RUNS).map(WireTime::micros).toList(), WireTime.micros(lastRunAt), lastTransactionId, attempts, lastError, declaredBy,
             WireTime.micros(createdAt), WireTime.micros(updatedAt), timing().description(), WireTime.micros(leftOutSince()),
-            declaredBy != null || leases != null, headers);
+            isDeclared(), headers);
     }
 
     /** Call it only if the next run keeps failing, or the last message is not settled. Empty if no run was left out so far. */

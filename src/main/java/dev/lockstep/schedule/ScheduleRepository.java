@@ -177,6 +177,16 @@ public class ScheduleRepository extends PipelineRepository {
             .setParameter("deployment", deployment).setLockMode(LockModeType.PESSIMISTIC_WRITE).getResultList();
     }
 
+    /** The leases of the schedules with the same queue, partition and group. */
+    List<ScheduleLeases> leasesOfAlike(Schedule schedule) {
+        return entities.createQuery("""
+                select s.leases from Schedule s
+                where s.tenant = :tenant and s.queueName = :queue and s.partitionName = :partition and s.consumerGroup = :group""", String.class)
+            .setParameter("tenant", schedule.tenant()).setParameter("queue", schedule.queueName())
+            .setParameter("partition", schedule.partitionName()).setParameter("group", schedule.consumerGroup())
+            .getResultList().stream().map(ScheduleLeases::new).toList();
+    }
+
     /** Locks the schedules that were declared with this name, but are stored under another. */
     List<Schedule> declaredAs(UUID tenant, String name) {
         return entities.createQuery("select s from Schedule s where s.tenant = :tenant and s.declaredName = :name order by s.name", Schedule.class)

@@ -1,5 +1,6 @@
 package dev.lockstep.schedule;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -206,5 +207,40 @@ class DeclarationsIT {
         assertEquals(400, http.put("/api/v1/schedules/" + name + "/declaration", body).status());
         assertEquals(400, http.post("/api/v1/schedules/" + name + "/declaration?instance=one", body).status());
         assertEquals(404, http.get("/api/v1/schedules/" + name).status());
+    }
+
+    @Test
+    void aScheduleThatNobodyLeasesYieldsOnlyToALeasedOneOfItsPartitionAndGroup() {
+        String former = declare("former", Map.of());
+        List.of(declare("partition", Map.of("partition", "other")), declare("group", Map.of("consumerGroup", "other")), former)
+            .forEach(this::release);
+        checked(http.put("/api/v1/schedules/" + name + "-plain", Map.of("cron", "@yearly", "queue", name, "payload", 1)));
+        String renamed = declare("renamed", Map.of());
+        assertEquals(List.of("group", "partition", "plain", "renamed"), pushingSchedules());
+
+        declare("former", Map.of());
+        assertEquals(List.of("former", "group", "partition", "plain", "renamed"), pushingSchedules());
+
+        List.of(former, renamed).forEach(this::release);
+        assertEquals(List.of("former", "group", "partition", "plain", "renamed"), pushingSchedules());
+    }
+
+    private String declare(String ending, Map<String, String> more) {
+        Map<String, Object> body = new HashMap<>(Map.of("cron", "@yearly", "queue", name, "payload", 1));
+        body.putAll(more);
+        checked(http.put("/api/v1/schedules/" + name + "-" + ending + "/declaration?instance=" + new UUID(0, 1), body));
+        return name + "-" + ending;
+    }
+
+    private void release(String schedule) {
+        database.execute("update lockstep.schedule set leases = ? where name = ?", new UUID(0, 1) + "=" + Instant.EPOCH, schedule);
+    }
+
+    /** Makes all schedules of the queue due, and returns the endings of those that push. */
+    private List<String> pushingSchedules() {
+        database.execute("update lockstep.schedule set last_run_at = null, next_run_at = now(), due_at = now() where queue_name = ?", name);
+        await().until(() -> database.number("select count(*) from lockstep.schedule where queue_name = ? and due_at < now()", name) == 0);
+        return database.texts("select substr(name, length(queue_name) + 2) from lockstep.schedule where queue_name = ?"
+            + " and last_run_at is not null order by 1", name);
     }
 }

@@ -80,13 +80,13 @@ class NewVersionsIT extends SetupCase {
         awaitStored(ORIGINAL + " shop-1.0/shop-1.0", RENAMED + " shop-1.1/shop-1.1");
         abandon("of-another-group", "others");
         abandon("of-this-group", "reporters");
-        awaitLogged(RENAMED, "The schedule of-this-group still pushes");
-        assertEquals(1, timesLogged("still pushes to the queue " + Reports.QUEUE));
+        awaitLogged(RENAMED, "The schedule of-this-group still exists");
+        assertEquals(1, timesLogged("still exists for the queue " + Reports.QUEUE));
 
         lease(node, 0);
         awaitLogged("The handler " + RENAMED, "The schedule " + ORIGINAL, "shop-1.0/shop-1.0",
             "DELETE /api/v1/schedules/" + ORIGINAL.replace("$", "%24"), "<module-name>", "unique", "context root", "java:global");
-        assertEquals(2, timesLogged("still pushes to the queue " + Reports.QUEUE));
+        assertEquals(2, timesLogged("still exists for the queue " + Reports.QUEUE));
         assertEquals(200, broker.http().delete("/api/v1/schedules/" + ORIGINAL.replace("$", "%24")).status());
     }
 
@@ -102,7 +102,7 @@ class NewVersionsIT extends SetupCase {
             assertEquals(200, broker.http().post("/api/v1/schedules/" + RENAMED.replace("$", "%24") + "/resume", null).status());
         });
         whileDeployed(firstWithAName(), () -> awaitStored(ORIGINAL + " stable/stable"));
-        assertEquals(0, timesLogged("still pushes to the queue " + Reports.QUEUE));
+        assertEquals(0, timesLogged("still exists for the queue " + Reports.QUEUE));
     }
 
     /** Arquillian tells Payara to name an application after its file, which overrides the module's name. */
