@@ -20,7 +20,7 @@ const PREVIEWED = 5
 const STAYING = {
   running: 'running: a consumer has the job, and may finish it. If it fails, cancel again.',
   finished: 'finished for some groups. The other groups still get the job.',
-  unreadable: 'unreadable: the payload cannot be decrypted, so the filter cannot check it. Give the server its key.'
+  unreadable: 'unreadable: the filter cannot check the payload. Either the server lacks its key, or it is a Java object or binary data.'
 }
 
 /** @type {Map<string, Walk>} the cancellation that this tab runs for each queue, or ran last */

@@ -23,7 +23,7 @@ final class JmsProperties {
     static JsonNode read(MessageFilter.Subject message, String name) {
         JsonNode packed = FilterValues.at(message.headers().getOrDefault("jms-properties", "{}"), List.of(name));
         if (!packed.isMissingNode()) {
-            return packed.size() == 1 && NUMBER_TYPES.stream().anyMatch(packed::has) ? number(packed) : packed;
+            return unwrapped(packed);
         }
         if (name.equals("JMSXGroupID") && !message.partition().equals(Push.DEFAULT_PARTITION)) {
             return TextNode.valueOf(message.partition());
@@ -33,7 +33,10 @@ final class JmsProperties {
     }
 
     /** Unwraps a value such as {@code {"long":"7"}}. NaN stays wrapped, so that it compares with no number. */
-    private static JsonNode number(JsonNode typed) {
+    static JsonNode unwrapped(JsonNode typed) {
+        if (typed.size() != 1 || NUMBER_TYPES.stream().noneMatch(typed::has)) {
+            return typed;
+        }
         JsonNode number = FilterValues.at(typed.elements().next().asText().replace("Infinity", "1e999"), List.of());
         return number.isNumber() ? number : typed;
     }

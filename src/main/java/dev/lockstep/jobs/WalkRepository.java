@@ -1,5 +1,6 @@
 package dev.lockstep.jobs;
 
+import dev.lockstep.filter.JmsBodies;
 import dev.lockstep.filter.MessageFilter;
 import dev.lockstep.group.Backlog;
 import dev.lockstep.group.SharedCursors;
@@ -18,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
@@ -219,13 +221,14 @@ public class WalkRepository extends PipelineRepository {
 
     private Verdict evaluate(ResultSet row, Search search, String partition, UUID id) throws SQLException {
         String stored = row.getString("payload");
-        String payload = stored == null || !row.getBoolean("encrypted") ? stored
+        Map<String, String> headers = MessageHeaders.ofText(row.getString("headers"));
+        String plain = stored == null || !row.getBoolean("encrypted") ? stored
             : cipher.decrypt(stored, new PayloadCipher.Place(search.tenant(), search.queue(), partition, id))
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8)).orElse(null);
+        String payload = plain == null ? null : JmsBodies.read(headers, plain).orElse(null);
         String transactionId = row.getString("transaction_id");
         // without a payload, a filter takes its conditions on data for true
-        if (!search.filter().matches(new MessageFilter.Subject(search.queue(), partition, transactionId,
-                MessageHeaders.ofText(row.getString("headers")), payload))) {
+        if (!search.filter().matches(new MessageFilter.Subject(search.queue(), partition, transactionId, headers, payload))) {
             return new NotMatched();
         }
         return stored != null && payload == null ? new Unreadable()

@@ -317,6 +317,19 @@ class CancelJobsIT {
     }
 
     @Test
+    void readsJmsBodiesAndLeavesAloneWhatItCannotRead() {
+        TestJobs jobs = TestJobs.create(broker, false)
+            .push(Map.of("payload", "eyJpZCI6N30=", "headers", Map.of("jms-body", "bytes")), "seven")
+            .push(Map.of("payload", "rO0=", "headers", Map.of("jms-body", "object")), "object");
+
+        JsonNode others = ok(jobs.cancelPage(Map.of("where", "data.id != 7")));
+        JsonNode seven = ok(jobs.cancelPage(Map.of("where", "data.id = 7")));
+
+        assertEquals(List.of(0, 1, 1, 1), Stream.of(others, seven)
+            .flatMap(page -> Stream.of(page.get("cancelled").asInt(), page.get("unreadable").asInt())).toList());
+    }
+
+    @Test
     void aGroupKeepsItsRoundedFilterButGetsNoNewOne() {
         TestJobs jobs = TestJobs.create(broker, true).push(Map.of("payload", 1_541_815_603_606_036_482L), "neighbour");
         String pop = "/api/v1/pop/queue/" + jobs.queue() + "?consumerGroup=g&subscriptionMode=all&where=";
