@@ -47,8 +47,9 @@ record FieldCondition(String field, Operator operator, JsonNode operand, Purpose
     Optional<String> fault() {
         if (mixesTypes()) {
             boolean mayBeProperty = purpose == Purpose.CANCELLATION && field.startsWith(HEADERS);
-            return Optional.of("where: " + field + " is always a string, and no value of another type equals it or compares with it; put the"
-                + " value in quotes" + (mayBeProperty ? ". For a JMS property, use " + PROPERTIES + field.substring(HEADERS.length()) : ""));
+            return Optional.of("where: " + field + " is always a string, and no value of another type equals it or compares with it;"
+                + " put the value in quotes"
+                + (mayBeProperty ? ". For a JMS property, use " + PROPERTIES + field.substring(HEADERS.length()) : ""));
         }
         return FilterValues.rounded(operand).filter(any -> purpose == Purpose.GROUP).findFirst()
             .map(number -> "where: a group compares numbers as doubles, so it would store " + Warnings.shown(number.asText()) + " as "

@@ -45,7 +45,8 @@ public final class JmsBodies {
     /** Spring's converter sends JSON as bytes. */
     private static Optional<String> ofBytes(JsonNode base64) {
         try {
-            String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(Base64.getDecoder().decode(base64.textValue()))).toString();
+            byte[] bytes = Base64.getDecoder().decode(base64.textValue());
+            String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
             return Optional.of(whole(text).isMissingNode() ? TextNode.valueOf(text).toString() : text);
         } catch (CharacterCodingException binary) {
             return Optional.empty();

@@ -4,7 +4,6 @@ import dev.lockstep.claim.ClaimDecision;
 import dev.lockstep.claim.PopRequest;
 import dev.lockstep.claim.PopTarget;
 import dev.lockstep.filter.WhereParser;
-import dev.lockstep.group.FirstPositionRepository;
 import dev.lockstep.group.GroupTraitsRepository;
 import dev.lockstep.group.GroupTraitsRepository.Traits;
 import dev.lockstep.group.MatchCountJob;

@@ -31,7 +31,7 @@ final class Jackson3WriteLosses extends ValueSerializerModifier {
             Set<String> names = new HashSet<>();
             bean.getClassInfo().fields().forEach(field -> names.add(field.getName()));
             return new Hidden(Jackson3Converter.hiddenFields(config, bean), bean.findAnyGetter() != null
-                || bean.findProperties().stream().anyMatch(property -> property.hasGetter() && !names.contains(property.getInternalName())));
+                || bean.findProperties().stream().anyMatch(one -> one.hasGetter() && !names.contains(one.getInternalName())));
         }
 
         void report(Object value, SerializationContext context) {
@@ -60,7 +60,8 @@ final class Jackson3WriteLosses extends ValueSerializerModifier {
     }
 
     @Override
-    public List<BeanPropertyWriter> orderProperties(SerializationConfig config, BeanDescription.Supplier bean, List<BeanPropertyWriter> all) {
+    public List<BeanPropertyWriter> orderProperties(SerializationConfig config, BeanDescription.Supplier bean,
+                                                    List<BeanPropertyWriter> all) {
         Hidden hidden = Hidden.of(config, bean.get());
         all.stream().filter(property -> !hidden.fields().isEmpty() && property.getClass() == BeanPropertyWriter.class).findFirst()
             .ifPresent(property -> all.set(all.indexOf(property), new Reporting(property, property.getFullName(), hidden)));

@@ -11,7 +11,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RetryPolicyTest {
     @ParameterizedTest
-    @CsvSource({"failed,600000,true,600000", "failed,600000,false,1000", "failed,0,true,1000", "failed,,true,1000", "retry,600000,true,1000"})
+    @CsvSource({"failed,600000,true,600000", "failed,600000,false,1000", "failed,0,true,1000", "failed,,true,1000",
+        "retry,600000,true,1000"})
     void aBackoffThatWaitsReplacesOnlyADelayThatPrefersIt(String status, Long initialMs, boolean prefers, long millis) {
         RetryPolicy policy = new RetryPolicy(3, true, initialMs == null ? null : new RetryBackoff(initialMs, 2, 3_600_000, 0));
         Ack ack = AckParser.parse("{\"status\":\"%s\",\"delayMs\":1000,\"preferBackoff\":%s}".formatted(status, prefers)

@@ -278,7 +278,8 @@ class SpringPayloadsIT extends OnSharedServer {
             assertThrows(Exception.class, () -> converter.read("10.5", int.class));
             assertThrows(IllegalArgumentException.class, () -> converter.write(new Card("4711")));
 
-            PayloadConverter ofControllers = isBoot4() ? Jackson3Converter.find(context) : new Jackson2Converter(context.getBean(ObjectMapper.class));
+            PayloadConverter ofControllers = isBoot4() ? Jackson3Converter.find(context)
+                : new Jackson2Converter(context.getBean(ObjectMapper.class));
             assertEquals(10, ofControllers.read("10.5", int.class));
             assertEquals("{\"holder\":\"Ada\"}", ofControllers.write(new Card("4711")));
         }

@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/** In SQL, {@code NOT} applies to the whole comparison behind it. Artemis' parser applies it to the first operand, so this adds parentheses. */
+/** Adds parentheses, because Artemis' parser applies {@code NOT} to the first operand, and SQL to the whole comparison. */
 @NullMarked
 final class NotPrecedence {
     private static final Pattern TOKEN = Pattern.compile(

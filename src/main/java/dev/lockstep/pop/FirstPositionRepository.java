@@ -1,4 +1,4 @@
-package dev.lockstep.group;
+package dev.lockstep.pop;
 
 import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.cursor.CursorWriteRepository;
@@ -54,8 +54,11 @@ public class FirstPositionRepository extends PipelineRepository {
                 return find(pipeline, tenant, partition, group, Instant.EPOCH);
             }).first();
         }
-        found.ifPresent(place -> Optional.ofNullable(place.partitionId()).ifPresent(id -> runAlone(pipeline ->
-            CursorWriteRepository.create(pipeline, List.of(NewCursor.startingAt(new CursorKey(id, group), place.start(), place.start() - 1))))));
+        List<NewCursor> cursors = found.flatMap(place -> Optional.ofNullable(place.partitionId())
+            .map(id -> NewCursor.startingAt(new CursorKey(id, group), place.start(), place.start() - 1))).stream().toList();
+        if (!cursors.isEmpty()) {
+            runAlone(pipeline -> CursorWriteRepository.create(pipeline, cursors));
+        }
     }
 
     private static Rows<Unplaced> find(Pipeline pipeline, UUID tenant, PartitionName partition, String group, @Nullable Instant since) {
