@@ -115,7 +115,7 @@ public class ReplayService {
         String onlyGroup = target.isForGroupOf(first) ? first.group() : null;
         if (onlyGroup != null && !deadLetters.areRead(ids)) {
             throw new Refusal(ErrorCode.CONFLICT, "the group " + onlyGroup + " does not exist any more: replay the message for all groups,"
-                + " with \"onlyFailedGroup\":false");
+                + " with onlyFailedGroup false");
         }
         List<NewMessage> again = found.stream().map(deadLetter -> message(deadLetter, target)).toList();
         again.forEach(this::requireStorable);

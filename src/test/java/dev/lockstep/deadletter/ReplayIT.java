@@ -176,7 +176,7 @@ class ReplayIT {
         JsonNode first = broker.http().post("/api/v1/dlq/replay", request).json();
         assertEquals(List.of(3, 1, 1, 1), List.of(first.get("matched").asInt(), first.get("done").asInt(), first.get("failed").asInt(),
             first.get("remaining").asInt()));
-        assertEquals("[{\"error\":\"the group gone does not exist any more: replay the message for all groups\",\"count\":1}]",
+        assertEquals("[{\"error\":\"the group gone does not exist any more: replay the message for all groups, with onlyFailedGroup false\",\"count\":1}]",
             first.get("failures").toString());
         JsonNode second = broker.http().post("/api/v1/dlq/replay", Map.of("queue", queue, "after", first.get("next"), "onlyFailedGroup", true)).json();
         assertEquals(List.of(1, 1, 0), List.of(second.get("matched").asInt(), second.get("done").asInt(), second.get("failed").asInt()));
