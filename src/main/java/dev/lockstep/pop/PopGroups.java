@@ -50,9 +50,9 @@ public class PopGroups {
         if (target.isDiscovery()) {
             throw new Refusal(ErrorCode.BAD_REQUEST, "where needs a queue: use /api/v1/pop/queue/{queue}");
         }
-        if (request.whereFault() != null) {
-            transactions.prepare(() -> traits.find(caller.tenant(), target.queue(), request.group()))
-                .filter(group -> request.accepts(group.filter())).orElseThrow(() -> new Refusal(ErrorCode.BAD_WHERE, request.whereFault()));
+        if (request.whereFault() != null && transactions.prepare(() -> traits.find(caller.tenant(), target.queue(), request.group()))
+                .filter(group -> request.accepts(group.filter())).isEmpty()) {
+            throw new Refusal(ErrorCode.BAD_WHERE, request.whereFault());
         }
         Registration registration = new Registration(target.queue(), request.group(), request.subscription().mode(),
             request.subscription().from(), request.conflation(), request.where());
