@@ -131,7 +131,7 @@ public class TimerResource {
             return switch (code) {
                 case TIMERS_HORIZON -> "timer_horizon_exceeded";
                 case TIMERS_PAYLOAD_TOO_LARGE -> "payload_too_large";
-                case TIMERS_DISABLED -> code.wireName();
+                case TIMERS_DISABLED, RETRY -> code.wireName();
                 default -> ErrorCode.TIMERS_BAD_REQUEST.wireName();
             };
         }

@@ -173,5 +173,6 @@ class WithoutKeyIT implements OperatedServer {
     private static void assertRefused(Response response) {
         assertEquals(503, response.status(), response.text());
         assertTrue(response.text().contains("\"retry\"") && response.text().contains("LOCKSTEP_ENCRYPTION_KEY"), response.text());
+        assertFalse(response.text().contains("bad_request"), response.text());
     }
 }
