@@ -218,9 +218,9 @@ class MonitoringIT {
         JsonNode second = Broker.messages(broker.pop(queue, "batch=1")).get(0);
         broker.ack(second, "dlq");
 
-        assertMoved(before, 1, "lockstep_acks_total{outcome=\"completed\",verdict=\"completed\"}");
-        assertMoved(before, 1, "lockstep_acks_total{outcome=\"invalid_lease\",verdict=\"invalid_lease\"}");
-        assertMoved(before, 1, "lockstep_acks_total{outcome=\"dlq\",verdict=\"dlq\"}");
+        assertMoved(before, 1, "lockstep_acks_total{outcome=\"completed\"}");
+        assertMoved(before, 1, "lockstep_acks_total{outcome=\"invalid_lease\"}");
+        assertMoved(before, 1, "lockstep_acks_total{outcome=\"dlq\"}");
         assertMoved(before, 1, "lockstep_messages_dead_lettered_total");
         await(() -> scrape().value("lockstep_dead_letters") > before.value("lockstep_dead_letters"));
         await(() -> scrape().value("lockstep_queue_dead_letters{queue=\"" + queue + "\"}") == 1);
@@ -559,7 +559,7 @@ class MonitoringIT {
         assertEquals(NAMED_BACKLOGS + 1, scrape.seriesOf("lockstep_queue_dead_letters").size());
         assertFalse(scrape.toString().contains("of another tenant"));
         assertEquals(Set.of("call", "event", "group", "handler", "job", "kind", "le", "outcome", "periodic_job", "queue",
-            "reason", "result", "severity", "state", "status", "verdict"),
+            "reason", "result", "severity", "state", "status"),
             scrape.labels());
     }
 
