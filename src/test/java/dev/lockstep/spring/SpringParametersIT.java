@@ -196,10 +196,7 @@ class SpringParametersIT extends OnSharedServer {
                 await().atMost(Duration.ofMinutes(1)).until(() -> queue.total() == 2 && queue.depth("g") == 0);
                 assertEquals(List.of(), queue.deadLetters());
             }
-            try (Output output = new Output()) {
-                application.start(ValidatedText.class).close();
-                output.assertOneWarning("spring-boot-starter-validation");
-            }
+            application.assertRefused("spring-boot-starter-validation", ValidatedText.class);
         }
     }
 
