@@ -13,6 +13,7 @@ import java.sql.PreparedStatement;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.dao.InvalidDataAccessApiUsageException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -61,6 +62,8 @@ final class ProgramRun {
     private final Beans beans;
     /** After a failed statement or an entity that nobody writes, a finished transaction's connection may be refused. */
     private boolean isSpoilt;
+    /** Whether the program has saved an entity outside a real transaction. A send behind it may be refused, although it goes alone. */
+    private boolean hasLateEntity;
     /** Null before the first. */
     private Note latestNote;
 
@@ -161,7 +164,8 @@ final class ProgramRun {
             entry.hasRow = true;
             return;
         }
-        isSpoilt |= root == null || !root.isReal;
+        hasLateEntity |= root == null || !root.isReal;
+        isSpoilt |= hasLateEntity;
         Row row = new Row();
         row.name = entry.name;
         if (writer == Writer.JPA_BY_CASCADE && latestNote != null && latestNote.row == null && beans.entities().contains(latestNote)) {
@@ -214,7 +218,9 @@ final class ProgramRun {
                 beans.jms().send(sender, entry.name);
             }
         } catch (RuntimeException refusal) {
-            if (!TransactionSynchronizationManager.hasResource(((JdbcTransactionManager) beans.otherManager()).getDataSource())) {
+            boolean isForEntity = hasLateEntity && Causes.of(refusal).anyMatch(InvalidDataAccessApiUsageException.class::isInstance);
+            if (!isForEntity
+                    && !TransactionSynchronizationManager.hasResource(((JdbcTransactionManager) beans.otherManager()).getDataSource())) {
                 books.noteWrongRefusal(refusal);
             }
             throw refusal;
