@@ -46,6 +46,7 @@ interface WhatLiesAround {
         bury(Broker.unique("older"));
         String queue = Broker.unique("dead");
         bury(queue);
+        broker().pop(queue, "consumerGroup=g");
         if (isAnalyzed) {
             database().execute("analyze lockstep.dead_letter");
         }
