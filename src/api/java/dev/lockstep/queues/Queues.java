@@ -1,5 +1,6 @@
 package dev.lockstep.queues;
 
+import dev.lockstep.internal.JmsQueues;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepResult;
@@ -72,6 +73,11 @@ public interface Queues {
     /** Leases a batch of messages under one lease, without waiting. */
     default List<Leased> popMany(String queue, String group, int leaseSeconds, int most) {
         return pop(queue, group, leaseSeconds, Duration.ZERO).stream().toList();
+    }
+
+    /** The pop of a Jakarta Messaging consumer. It leases for 30 seconds, and creates a missing queue with the options of a JMS queue. */
+    default List<Leased> receive(String queue, String group, int most, Duration wait) {
+        return pop(queue, group, JmsQueues.LEASE_SECONDS, wait).stream().toList();
     }
 
     /**

@@ -36,10 +36,11 @@ import java.util.regex.Pattern;
  * @param whereFault why no group may be registered with that filter; null if one may
  * @param perPartition the most messages of an ordered partition, and one if it was delivered before; 0 if the batch alone decides
  * @param maxUnordered the most unordered messages of a work queue; 0 if the batch alone decides
+ * @param isOfJms whether a missing queue is created with the options of Jakarta Messaging
  */
 public record PopRequest(int batch, int partitions, boolean waits, long timeoutMillis, String group, boolean autoAck,
                          long leaseSeconds, Subscription subscription, boolean conflation, String where, String whereFault,
-                         Autopilot autopilot, int perPartition, int maxUnordered) {
+                         Autopilot autopilot, int perPartition, int maxUnordered, boolean isOfJms) {
     private static final Pattern INTEGER = Pattern.compile("[+-]?[0-9]{1,30}");
 
     /** Whether the client leaves sizes to the server. */
@@ -48,7 +49,8 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
     /** A pop without a filter that says its sizes. */
     public PopRequest(int batch, int partitions, boolean waits, long timeoutMillis, String group, boolean autoAck, long leaseSeconds,
                       Subscription subscription, boolean conflation) {
-        this(batch, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, null, null, Autopilot.OFF, 0, 0);
+        this(batch, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, null, null, Autopilot.OFF, 0, 0,
+            false);
     }
 
     /**
@@ -62,7 +64,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
     /** The parameters of all pops. Clients send namespace, task and autopilot unasked. */
     public static final KnownNames PARAMETERS = KnownNames.of("parameter of a pop", "batch", "partitions", "wait", "timeout", "consumerGroup",
             "autoAck", "commitOnDelivery", "leaseSeconds", "subscriptionMode", "subscriptionFrom", "conflation", "namespace", "task",
-            "autopilot", "where", "frames", "perPartition", "maxUnordered")
+            "autopilot", "where", "frames", "perPartition", "maxUnordered", "jms")
         .advising("the path names it: /api/v1/pop/queue/{queue}/partition/{partition}", "queue", "partition")
         .advising("use batch", "limit", "count", "max", "batchSize")
         .advising("use leaseSeconds", "leaseTime", "visibilityTimeout");
@@ -100,7 +102,8 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
             filter.flatMap(Where::fault).orElse(null),
             Autopilot.OFF,
             (int) number(query, "perPartition", 0, 1, Integer.MAX_VALUE),
-            (int) number(query, "maxUnordered", 0, 1, Integer.MAX_VALUE));
+            (int) number(query, "maxUnordered", 0, 1, Integer.MAX_VALUE),
+            flag(query, "jms"));
     }
 
     /** The pop of a handler in the server: it leases up to a batch of one partition, and waits without a timeout. */
@@ -111,7 +114,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
         boolean autoAck = false;
         boolean conflation = false;
         return new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, new Subscription(mode, null),
-            conflation, where, null, Autopilot.OFF, batch, 0);
+            conflation, where, null, Autopilot.OFF, batch, 0, false);
     }
 
     /** A query parameter as it was sent, empty if it is absent. */
@@ -180,6 +183,12 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
         return sized(messages, partitions, autopilot);
     }
 
+    /** The same request as a consumer of Jakarta Messaging makes it. */
+    public PopRequest ofJms() {
+        return new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, where,
+            whereFault, autopilot, perPartition, maxUnordered, true);
+    }
+
     /** The same request once it is served from the unordered messages of a work queue. */
     PopRequest ofUnordered() {
         return maxUnordered > 0 && maxUnordered < batch ? withBatch(maxUnordered) : this;
@@ -187,7 +196,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
 
     private PopRequest sized(int messages, int claimed, Autopilot by) {
         return new PopRequest(messages, claimed, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, where,
-            whereFault, by, perPartition, maxUnordered);
+            whereFault, by, perPartition, maxUnordered, isOfJms);
     }
 
     /** Whether it may get the messages of a group with this filter, which is null for none. */
@@ -199,7 +208,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
     public PopRequest discovering() {
         long seconds = leaseSeconds > 0 ? leaseSeconds : DISCOVERY_LEASE_SECONDS;
         return new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck, seconds, subscription, conflation, where,
-            whereFault, autopilot, perPartition, maxUnordered);
+            whereFault, autopilot, perPartition, maxUnordered, isOfJms);
     }
 
     /**
@@ -208,7 +217,8 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
      */
     public PopRequest waitingFrom(Instant start) {
         return !subscription.mode().isNew() ? this : new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck,
-            leaseSeconds, new Subscription(SubscriptionMode.NEW, start), conflation, where, whereFault, autopilot, perPartition, maxUnordered);
+            leaseSeconds, new Subscription(SubscriptionMode.NEW, start), conflation, where, whereFault, autopilot, perPartition, maxUnordered,
+            isOfJms);
     }
 
     /** Why the parameters contradict each other, null if they do not (contract section B.3). */

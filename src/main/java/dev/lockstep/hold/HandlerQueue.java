@@ -96,6 +96,11 @@ public final class HandlerQueue {
         this.request = request;
     }
 
+    /** The same queue for a message-driven bean. */
+    public HandlerQueue ofJms() {
+        return new HandlerQueue(node, target, request.ofJms());
+    }
+
     String name() {
         return Objects.requireNonNull(target.queue());
     }

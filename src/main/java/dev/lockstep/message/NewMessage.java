@@ -1,5 +1,6 @@
 package dev.lockstep.message;
 
+import dev.lockstep.internal.JmsQueues;
 import dev.lockstep.platform.json.JsonText;
 import dev.lockstep.platform.security.PayloadCipher;
 import dev.lockstep.platform.trace.TraceContext;
@@ -46,6 +47,10 @@ public record NewMessage(UUID messageId, String queue, String partition, String 
 
     public PartitionName target() {
         return new PartitionName(queue, partition);
+    }
+
+    boolean isOfJms() {
+        return MessageHeaders.ofText(attributes.headers()).containsKey(JmsQueues.ID_HEADER);
     }
 
     public boolean isDelayed() {

@@ -12,6 +12,7 @@ import dev.lockstep.cursor.LeaseId;
 import dev.lockstep.cursor.LeaseRepository;
 import dev.lockstep.group.SubscriptionMode;
 import dev.lockstep.hold.HeldMessage.LeasedBatch;
+import dev.lockstep.internal.JmsQueues;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
@@ -63,12 +64,20 @@ public class Pulls {
 
     /** Leases the next message. An interrupt ends the wait. */
     public Optional<PoppedMessage> pop(Caller caller, String queue, String group, long leaseSeconds, Duration wait) {
+        return pop(caller, queue, request(group, leaseSeconds, 1), wait).stream().findFirst();
+    }
+
+    /** As {@link Queues#receive} says. */
+    public List<PoppedMessage> receive(Caller caller, String queue, String group, int most, Duration wait) {
+        return pop(caller, queue, request(group, JmsQueues.LEASE_SECONDS, most).ofJms(), wait);
+    }
+
+    private List<PoppedMessage> pop(Caller caller, String queue, PopRequest request, Duration wait) {
         require(!wait.isNegative() && wait.toMillis() <= PopRequest.MAX_TIMEOUT_MILLIS, "a pop waits 0 to 60 seconds");
-        PopRequest request = request(group, leaseSeconds);
         PopTarget target = PopTarget.queue(queue);
         Delivery delivery = pops.attempt(caller, target, request);
         if (!delivery.isEmpty() || wait.isZero()) {
-            return delivery.messages().stream().findFirst();
+            return delivery.messages();
         }
         // the wait only wakes this thread, so that no message is leased for a caller that has gone
         long end = System.nanoTime() + wait.toNanos();
@@ -86,13 +95,12 @@ public class Pulls {
                 waiting.leave(pop);
             }
         }
-        return delivery.messages().stream().findFirst();
+        return delivery.messages();
     }
 
     /** Leases up to so many messages, without waiting. */
     public List<PoppedMessage> pop(Caller caller, String queue, String group, int most, long leaseSeconds) {
-        require(most >= 1, "a pop takes at least 1 message");
-        return pops.attempt(caller, PopTarget.queue(queue), request(group, leaseSeconds).withBatch(most)).messages();
+        return pop(caller, queue, request(group, leaseSeconds, most), Duration.ZERO);
     }
 
     /** Undoes the delivery of messages that still have this lease: on one of its partitions, or with null on all. */
@@ -118,7 +126,7 @@ public class Pulls {
     public Optional<LeasedBatch> take(Caller caller, String queue, String partition, List<Long> offsets, long leaseSeconds) {
         require(!offsets.isEmpty() && offsets.size() <= Queues.MAX_OFFSETS && offsets.stream().allMatch(one -> one != null && one >= 0),
             "offsets must be 1 to " + Queues.MAX_OFFSETS + " numbers from 0");
-        PopRequest request = request("", leaseSeconds);
+        PopRequest request = request("", leaseSeconds, 1);
         long reached = -1;
         while (!pops.areClosed()) {
             Delivery delivery = pops.claimNamed(caller.tenant(), request,
@@ -143,9 +151,10 @@ public class Pulls {
             .isPresent();
     }
 
-    private static PopRequest request(String group, long leaseSeconds) {
+    private static PopRequest request(String group, long leaseSeconds, int most) {
+        require(most >= 1, "a pop takes at least 1 message");
         require(leaseSeconds >= 0 && leaseSeconds <= LeaseId.MAX_SECONDS, "leaseSeconds must be 0 to " + LeaseId.MAX_SECONDS);
-        return new PopRequest(1, 1, false, 0, group.isEmpty() ? Ack.QUEUE_MODE : group, false, leaseSeconds,
+        return new PopRequest(most, 1, false, 0, group.isEmpty() ? Ack.QUEUE_MODE : group, false, leaseSeconds,
             new PopRequest.Subscription(SubscriptionMode.NEW, null), false);
     }
 }

@@ -97,8 +97,12 @@ public class QueuesService implements Queues {
 
     @Override
     public List<Leased> popMany(String queue, String group, int leaseSeconds, int most) {
-        return call(queue, group, () -> PoppedAcks.pair(pulls.pop(Caller.ANONYMOUS, queue, group, most, leaseSeconds), QueuesService::ack,
-            (message, ack) -> ack.offset(message.offset()), QueuesService::leased));
+        return call(queue, group, () -> leased(pulls.pop(Caller.ANONYMOUS, queue, group, most, leaseSeconds)));
+    }
+
+    @Override
+    public List<Leased> receive(String queue, String group, int most, Duration wait) {
+        return call(queue, group, () -> leased(pulls.receive(Caller.ANONYMOUS, queue, group, most, wait)));
     }
 
     @Override
@@ -141,6 +145,10 @@ public class QueuesService implements Queues {
     @Override
     public StepResult commit(Step step) {
         return steps.apply(step);
+    }
+
+    private static List<Leased> leased(List<PoppedMessage> messages) {
+        return PoppedAcks.pair(messages, QueuesService::ack, (message, ack) -> ack.offset(message.offset()), QueuesService::leased);
     }
 
     private static Leased leased(PoppedMessage message) {

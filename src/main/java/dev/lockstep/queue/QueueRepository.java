@@ -1,5 +1,6 @@
 package dev.lockstep.queue;
 
+import dev.lockstep.internal.JmsQueues;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.SqlArray;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -55,9 +57,19 @@ public class QueueRepository extends PipelineRepository {
         return runAlone(pipeline -> limits.insertQueues(pipeline, tenant, CREATE, tenant, name)).first().orElseThrow() == 1;
     }
 
-    /** Adds the statement that creates missing queues. */
-    public void createQueues(Pipeline pipeline, UUID tenant, List<String> names) {
+    /** Adds the statements that create missing queues. Those of Jakarta Messaging get its options. */
+    public void createQueues(Pipeline pipeline, UUID tenant, List<String> names, Predicate<String> isOfJms) {
+        if (names.stream().noneMatch(isOfJms)) {
+            createQueues(pipeline, tenant, names, Map.of());
+        } else {
+            names.stream().sorted().forEach(name -> createQueues(pipeline, tenant, List.of(name),
+                isOfJms.test(name) ? DeclaredQueue.request(name, JmsQueues.options(name)).options() : Map.of()));
+        }
+    }
+
+    private void createQueues(Pipeline pipeline, UUID tenant, List<String> names, Map<String, Object> own) {
         Map<String, Object> options = defaults.columns();
+        own.forEach((name, value) -> options.put(QueueDefaults.column(name), value));
         String columns = options.keySet().stream().map(column -> column + ", ").collect(Collectors.joining());
         limits.insertQueues(pipeline, tenant, CREATE_QUEUES.formatted(columns, "?, ".repeat(options.size())),
             Stream.concat(options.values().stream(), Stream.of(tenant, SqlArray.texts(names))).toArray());

@@ -330,7 +330,7 @@ public class ReadinessIndexes implements PeriodicJob {
         boolean registers = registering != null && !target.isPinned();
         Pipeline pipeline = new Pipeline();
         if (registers && !target.isDiscovery()) {
-            queueRows.createQueues(pipeline, index.tenant(), List.of(target.queue()));
+            queueRows.createQueues(pipeline, index.tenant(), List.of(target.queue()), name -> registering.isOfJms());
             register(pipeline, index, List.of(target.queue()), registering);
         }
         Rows<Queue> queues = readiness.list(pipeline, index.tenant(), target, index.group());

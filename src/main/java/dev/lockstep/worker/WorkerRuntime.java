@@ -4,6 +4,7 @@ import dev.lockstep.hold.HandlerQueue;
 import dev.lockstep.hold.HeldMessages;
 import dev.lockstep.hold.LeaseRenewals;
 import dev.lockstep.hold.LeaseService;
+import dev.lockstep.internal.JmsQueues;
 import dev.lockstep.internal.payara.ObserverFlush;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.cell.ServerWide;
@@ -21,6 +22,7 @@ import dev.lockstep.schedule.ScheduleJob;
 import dev.lockstep.worker.spi.DeployedHandler;
 import dev.lockstep.worker.spi.HandlerDeployment;
 import dev.lockstep.worker.spi.HandlerHost;
+import dev.lockstep.worker.spi.HandlerRegistration.Selecting;
 import dev.lockstep.worker.spi.ListAdapter;
 import dev.lockstep.worker.spi.Workers;
 import jakarta.annotation.Priority;
@@ -148,9 +150,9 @@ public class WorkerRuntime extends HandlerHost {
             Cell.bound(threads::isSuspended)::get, sharedTurns);
         List<Worker> workers = handlers.stream().map(handler -> {
             HandlerPlan plan = HandlerPlan.of(handler.type(), handler.options(), handler.handler() instanceof ListAdapter);
-            return new Worker(handler, plan,
-                queues.of(plan.queue(), plan.group(), plan.fromStart(), plan.batch(), plan.leaseSeconds(), plan.where()),
-                services);
+            HandlerQueue queue = queues.of(plan.queue(), plan.group(), plan.fromStart(), plan.batch(), plan.leaseSeconds(), plan.where());
+            Object code = handler.handler() instanceof Selecting selecting ? selecting.handler() : handler.handler();
+            return new Worker(handler, plan, code instanceof JmsQueues.Bean ? queue.ofJms() : queue, services);
         }).toList();
         List<ScheduleDefinition> schedules = handlers.stream().filter(handler -> handler.schedule() != null).map(HandlerPlan::schedule).toList();
         List<Worker> starting = workers.stream().filter(worker -> worker.plan().startsOnDeployment()).toList();

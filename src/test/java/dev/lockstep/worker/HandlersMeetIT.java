@@ -4,10 +4,14 @@ import static dev.lockstep.testing.TestQueue.payloads;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.internal.JmsQueues;
 import dev.lockstep.step.Push;
+import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.Quiet;
+import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
+import dev.lockstep.worker.spi.HandlerContext;
 import dev.lockstep.worker.spi.HandlerRegistration;
 import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.Message;
@@ -81,5 +85,24 @@ class HandlersMeetIT {
         }
         Quiet.await(done.name());
         assertEquals(List.of("mine"), done.drain("g"));
+    }
+
+    private static final class Bean implements MessageHandler<Message>, JmsQueues.Bean {
+        @Override
+        public HandlerResult onMessage(Message message, HandlerContext context) {
+            return HandlerResult.completed();
+        }
+    }
+
+    @Test
+    void aBeanCreatesItsDeletedQueueAsAJmsQueue() {
+        TestQueue queue = new TestQueue("ordered", false);
+        try (HandlerRegistration running = start(queue, Map.of(), new Bean())) {
+            assertEquals(200, Broker.ofTestServer().http().send("DELETE", "/api/v1/resources/queues/" + queue.name(), null).status());
+
+            Awaitility.await().atMost(1, TimeUnit.MINUTES).untilAsserted(() -> assertEquals(List.of("9 f"),
+                TestDatabase.ofTestServer().texts("select concat(retry_limit, ' ', ordered) from lockstep.queue where name = ?",
+                    queue.name())));
+        }
     }
 }

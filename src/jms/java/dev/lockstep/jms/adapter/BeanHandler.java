@@ -1,5 +1,6 @@
 package dev.lockstep.jms.adapter;
 
+import dev.lockstep.internal.JmsQueues;
 import dev.lockstep.internal.SequentialHandler;
 import dev.lockstep.jms.broker.Source;
 import dev.lockstep.jms.message.AllowedClasses;
@@ -29,7 +30,8 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record BeanHandler(MessageEndpointFactory beans, Source source, ServerTransport transport, AllowedClasses allowed,
-                   BeanContext beanContext, boolean sharesPool) implements MessageHandler<Message>, SequentialHandler, PoolSharing {
+                   BeanContext beanContext, boolean sharesPool)
+        implements MessageHandler<Message>, SequentialHandler, PoolSharing, JmsQueues.Bean {
     static boolean isTransacted(MessageEndpointFactory beans) throws NoSuchMethodException {
         return beans.isDeliveryTransacted(MessageListener.class.getMethod("onMessage", jakarta.jms.Message.class));
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.jms.message;
 
+import dev.lockstep.internal.JmsQueues;
 import dev.lockstep.internal.WireText;
 import dev.lockstep.queues.Head;
 import dev.lockstep.step.Ack;
@@ -32,7 +33,7 @@ public final class MessageMapping {
 
     private static final String CORRELATION_ID = "correlation-id";
     private static final String REPLY_TO = "reply-to";
-    private static final String ID = "jms-id";
+    private static final String ID = JmsQueues.ID_HEADER;
     private static final String BODY = "jms-body";
     private static final String TYPE = "jms-type";
     private static final String TIMESTAMP = "jms-timestamp";
