@@ -1,5 +1,6 @@
 package dev.lockstep.queues;
 
+import dev.lockstep.step.Push;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -7,6 +8,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -30,6 +32,7 @@ public final class Picker {
     private final Predicate<Head> wanted;
     private final LongSupplier clock;
     private final Deque<Scan> scans = new ArrayDeque<>();
+    private final AtomicLong passingNanos = new AtomicLong();
 
     /** Creates a picker. The predicate must always return the same result for the same message. */
     public Picker(String queue, Function<Peek, List<Peek.Found>> peek, Predicate<Head> wanted) {
@@ -60,12 +63,24 @@ public final class Picker {
         scans.forEach(Scan::startOver);
     }
 
+    /** Makes the message that was leased last the next one again. Call this if it was released before anybody has seen it. */
+    public synchronized void putBack(Head message) {
+        scans.stream().filter(scan -> scan.first.isOfDefault() == message.partition().equals(Push.DEFAULT_PARTITION))
+            .forEach(scan -> scan.found.add(0, message));
+    }
+
+    /** Whether passing other messages has taken so long that a new consumer should go on with this picker. Never blocks. */
+    public boolean isWorthKeeping() {
+        return passingNanos.get() > FREE_NANOS;
+    }
+
     private final class Scan {
         private final Peek first;
         private final List<Head> found = new ArrayList<>();
         private Peek next;
         private long againAt = clock.getAsLong();
         private boolean sawEnd;
+        private long ownPassingNanos;
         private long emptyPageNanos;
         private long restUntil = clock.getAsLong();
 
@@ -78,6 +93,8 @@ public final class Picker {
             found.clear();
             next = first;
             sawEnd = false;
+            passingNanos.addAndGet(-ownPassingNanos);
+            ownPassingNanos = 0;
             againAt = clock.getAsLong() - FREE_NANOS;
         }
 
@@ -152,7 +169,10 @@ public final class Picker {
                 page.stream().filter(message -> message.expired() || wanted.test(message.head()))
                     .sorted(Comparator.comparingInt(Peek.Found::priority).reversed()).map(Peek.Found::head).forEach(found::add);
                 next = next.behind(page);
-                againAt += found.isEmpty() && !sawEnd ? PAUSE_FACTOR * (clock.getAsLong() - start) : 0;
+                long passing = found.isEmpty() && !sawEnd ? clock.getAsLong() - start : 0;
+                againAt += PAUSE_FACTOR * passing;
+                ownPassingNanos += passing;
+                passingNanos.addAndGet(passing);
             }
             return true;
         }

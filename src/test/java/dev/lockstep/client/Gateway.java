@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
@@ -55,6 +56,7 @@ public final class Gateway implements AutoCloseable {
     private volatile int statusOfRefusal;
     private volatile Predicate<String> holds = answer -> false;
     private volatile boolean hasHeld;
+    private volatile Map<String, Duration> delays = Map.of();
 
     /** Passes all calls until it is told otherwise. */
     public Gateway() throws IOException {
@@ -101,6 +103,7 @@ public final class Gateway implements AutoCloseable {
     private void serve(HttpExchange exchange, String target) throws IOException, InterruptedException {
         String path = exchange.getRequestURI().getPath();
         calls.add(path);
+        delays.forEach((end, delay) -> LockSupport.parkNanos(path.endsWith(end) ? delay.toNanos() : 0));
         waitWhile(() -> mode == Mode.FREEZE);
         Answer own = mode == Mode.REFUSE ? new Answer(false, 503, "")
             : path.endsWith("/transaction") ? answers.apply(steps.getAndIncrement()) : null;
@@ -158,6 +161,11 @@ public final class Gateway implements AutoCloseable {
     /** Holds back the answers whose path and body have this text. The server has done their work. */
     public void hold(String text) {
         holds = answer -> answer.contains(text);
+    }
+
+    /** Acts as a slow network for the calls whose path ends like this. */
+    public void delay(String end, Duration delay) {
+        delays = Map.of(end, delay);
     }
 
     public boolean hasHeld() {

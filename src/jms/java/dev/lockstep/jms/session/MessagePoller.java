@@ -204,6 +204,10 @@ final class MessagePoller {
         return tasks.lateMessages().watch(session.settlements.start(() -> receiver.release(receipt)), List.of(receipt.source()));
     }
 
+    void close() {
+        receiver.close();
+    }
+
     /** Lets the thread that waits see that the consumer may not deliver any more. If so, a message that was kept is released. */
     synchronized void wake() {
         if (arrived != null && !mayDeliver.getAsBoolean()) {
