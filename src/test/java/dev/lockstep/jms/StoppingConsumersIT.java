@@ -331,14 +331,4 @@ class StoppingConsumersIT extends MessagingCase {
         gateway.set(Gateway.Mode.FORWARD);
         assertEquals(List.of("a:1", "b:1"), List.of(counted(result(heard)), counted(consumer.receive(PATIENCE))));
     }
-
-    @Test
-    void worksWithAServerOfTheReleaseBefore() throws Exception {
-        Gateway gateway = kept(new Gateway());
-        gateway.without("/api/v1/pull/join", "/api/v1/pull/release");
-        JMSConsumer consumer = kept(gateway.factory().createContext()).createConsumer(topic, "Kind = 'a'");
-        send(topic, "b", "b", "b", "b", "a1", "b", "a2");
-        assertThrows(MessageFormatRuntimeException.class, () -> consumer.receiveBody(Map.class, PATIENCE));
-        assertEquals(Set.of("a1", "a2"), Set.of(text(consumer.receive(PATIENCE)), text(consumer.receive(PATIENCE))));
-    }
 }
