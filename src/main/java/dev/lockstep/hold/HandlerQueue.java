@@ -12,11 +12,13 @@ import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.json.CallMemory;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.pop.PopCall;
+import dev.lockstep.pop.PopGroups;
 import dev.lockstep.pop.Pops;
 import dev.lockstep.pop.WaitingPops;
 import dev.lockstep.ready.ReadinessIndex;
 import dev.lockstep.ready.ReadinessIndexes;
 import dev.lockstep.ready.WaitingPop;
+import dev.lockstep.step.Ack;
 import dev.lockstep.step.Push;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -40,6 +42,8 @@ public final class HandlerQueue {
     public static class Factory {
         @Inject
         private Pops pops;
+        @Inject
+        private PopGroups groups;
         @Inject
         private WaitingPops waitingPops;
         @Inject
@@ -83,6 +87,7 @@ public final class HandlerQueue {
     private final Factory node;
     private final PopTarget target;
     private final PopRequest request;
+    private volatile boolean mayHaveLostFilter;
     private volatile boolean hasLimits;
     private volatile boolean isWorkQueue;
     private volatile boolean allowsPrefetch;
@@ -94,6 +99,7 @@ public final class HandlerQueue {
         this.node = node;
         this.target = target;
         this.request = request;
+        this.mayHaveLostFilter = request.where() == null && !request.group().equals(Ack.QUEUE_MODE);
     }
 
     /** The same queue for a message-driven bean. */
@@ -112,6 +118,10 @@ public final class HandlerQueue {
     /** Creates the queue and registers the group if they are missing. Throws if the group has another filter. */
     public void open() {
         node.indexes.prepare(index(), request);
+        if (mayHaveLostFilter) {
+            node.groups.requireNoFilter(Caller.ANONYMOUS, name(), request.group());
+            mayHaveLostFilter = false;
+        }
         if (request.where() != null && System.nanoTime() - admittedUntil >= 0) {
             node.pops.admit(Caller.ANONYMOUS, target, request);
             admittedUntil = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
@@ -156,8 +166,8 @@ public final class HandlerQueue {
 
     /** Leases messages of any partition, as a client's pop does. */
     public List<HeldMessage> pop(int most) {
-        if (request.where() != null) {
-            // a pop with a filter creates no queue
+        // a pop with a filter creates no queue, and one without accepts any
+        if (request.where() != null || mayHaveLostFilter) {
             open();
         }
         return lease(() -> node.pops.attempt(Caller.ANONYMOUS, target, request.withBatch(most))).messages();

@@ -7,6 +7,7 @@ import dev.lockstep.filter.WhereParser;
 import dev.lockstep.group.GroupTraitsRepository;
 import dev.lockstep.group.GroupTraitsRepository.Traits;
 import dev.lockstep.group.MatchCountJob;
+import dev.lockstep.group.OldMessagesRepository;
 import dev.lockstep.group.Registration;
 import dev.lockstep.message.PartitionName;
 import dev.lockstep.platform.Names;
@@ -31,6 +32,8 @@ public class PopGroups {
     private GroupTraitsRepository traits;
     @Inject
     private FirstPositionRepository positions;
+    @Inject
+    private OldMessagesRepository oldMessages;
     @Inject
     private ReadinessIndexes indexes;
     @Inject
@@ -65,6 +68,26 @@ public class PopGroups {
                     + "; POST /api/v1/consumer-groups/{group}/subscription changes it");
         }
         counts.wake();
+    }
+
+    /**
+     * For consumers whose code has no filter. A filter that was removed there would otherwise go on skipping messages.
+     *
+     * @throws Refusal where_mismatch if the group has a filter that is not blank
+     */
+    public void requireNoFilter(Caller caller, String queue, String group) {
+        transactions.prepare(() -> traits.find(caller.tenant(), queue, group)).map(Traits::filter)
+            .filter(filter -> !filter.equals(WhereParser.parse("[]").stored())).ifPresent(filter -> {
+                throw new Refusal(ErrorCode.WHERE_MISMATCH, "the group has the filter " + WhereParser.ofStored(filter).text()
+                    + ", and the consumer has none. Repeat that filter in the code, or send a blank where to"
+                    + " POST /api/v1/consumer-groups/{group}/subscription");
+            });
+    }
+
+    /** How many messages that others have read a group gets if it begins at the first one. 0 if it is registered. */
+    public long oldMessages(Caller caller, String queue, String group) {
+        return transactions.prepare(() -> traits.find(caller.tenant(), queue, group).filter(found -> !found.isRegistered())
+            .map(isNew -> oldMessages.count(caller.tenant(), queue, group)).orElse(0L));
     }
 
     /**

@@ -25,6 +25,7 @@ import dev.lockstep.platform.security.QueueFrom;
 import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import dev.lockstep.platform.security.Right;
+import dev.lockstep.pop.PopGroups;
 import dev.lockstep.pop.Pops;
 import dev.lockstep.pop.UndeliverablePops;
 import dev.lockstep.pull.LifetimeRepository.Owned;
@@ -68,6 +69,9 @@ public class PullResource {
     private Pops pops;
 
     @Inject
+    private PopGroups groups;
+
+    @Inject
     private RequestReader requests;
 
     @Inject
@@ -98,6 +102,13 @@ public class PullResource {
     public record JoinBody(@NotEmpty(message = NO_QUEUE) String queue,
             @NotEmpty(message = "consumerGroup is required") String consumerGroup, @Nullable String expiryHeader,
             @Descriptive @Nullable String description) {
+    }
+
+    public record CheckBody(@NotEmpty(message = NO_QUEUE) String queue,
+            @NotEmpty(message = "consumerGroup is required") String consumerGroup, boolean unfiltered, boolean fromStart) {
+    }
+
+    public record Checked(long oldMessages) {
     }
 
     public record ReleaseBody(@Nullable String consumerGroup, @NotNull(message = "leaseId is required") String leaseId,
@@ -160,6 +171,18 @@ public class PullResource {
         return transactions.retry(() -> opening.join(owned(request.queue(), request.consumerGroup()), request.expiryHeader(),
             request.description())).map(start -> new Joined(WireTime.micros(start)))
             .orElseThrow(() -> new Refusal(ErrorCode.NOT_FOUND, "the queue has no such group; open it first"));
+    }
+
+    @POST
+    @Path("check")
+    @QueueFrom(Source.CODE)
+    public Checked check(byte[] body) {
+        CheckBody request = requests.readKnown(body, CheckBody.class);
+        caller.rights().require(Right.CONSUME, request.queue());
+        if (request.unfiltered()) {
+            groups.requireNoFilter(caller.get(), request.queue(), request.consumerGroup());
+        }
+        return new Checked(request.fromStart() ? groups.oldMessages(caller.get(), request.queue(), request.consumerGroup()) : 0);
     }
 
     @POST

@@ -58,16 +58,11 @@ record ListenerStarter(LockstepClient client, DataSourcePoolMetadataProvider poo
     void registerGroup(Listener listener) {
         Subscription subscription = listener.subscription();
         try {
-            if (!subscription.group().isEmpty() && client.registerGroup(subscription) && subscription.where().isBlank()) {
-                // a filter that was changed to a blank one is stored as an empty list
-                client.registerGroup(subscription.where("[]"));
+            if (!subscription.group().isEmpty()) {
+                client.registerGroup(subscription);
             }
         } catch (CallFailedException e) {
             String refusal = "the @LockstepListener " + listener.name() + " is refused: its where ";
-            if (e.code().equals("where_mismatch") && subscription.where().isBlank()) {
-                throw new IllegalStateException(refusal + "is missing, but " + e.getMessage() + ". Repeat that filter in the listener, or"
-                    + " send a blank where to that route", e);
-            }
             switch (e.code()) {
                 case "bad_where" -> throw new IllegalStateException(refusal + "is invalid: " + e.getMessage(), e);
                 case "where_mismatch" -> throw new IllegalStateException(refusal + "differs from that of the group " + subscription.group()

@@ -188,7 +188,7 @@ class SpringConventionsIT extends OnSharedServer {
         try (ConfigurableApplicationContext context = application.start(Filtered.class)) {
             assertEquals(List.of(3), callsOf(context));
         }
-        application.with("where", "").assertRefused("Repeat that filter in the listener, or send a blank where", Filtered.class);
+        application.with("where", "").assertRefused("Repeat that filter in the code, or send a blank where", Filtered.class);
         Broker.ofTestServer().http().post("/api/v1/consumer-groups/g/subscription", Map.of("queue", queue.name(), "where", ""));
         queue.push(4);
         try (ConfigurableApplicationContext context = application.start(Filtered.class)) {
@@ -198,6 +198,23 @@ class SpringConventionsIT extends OnSharedServer {
         Broker.ofTestServer().http().post("/api/v1/pull/open", Map.of("queue", queue.name(), "consumerGroup", "plain"));
         application.with("group", "plain").with("where", "data = 3").assertRefused("use another group", Filtered.class);
         assertEquals(1, Broker.ofTestServer().http().get("/api/v1/resources/queues/" + queue.name()).json().path("partitions").size());
+    }
+
+    @SpringTest
+    void aNewGroupLogsOnceHowManyOldMessagesItGets() {
+        queue.pushAll(List.of(1, 2));
+        queue.drain("first");
+        Map.of("all", "", "some", "data = 2").forEach((group, where) -> {
+            try (Output output = new Output()) {
+                for (int start = 0; start < 2; start++) {
+                    try (ConfigurableApplicationContext context = application.with("group", group).with("where", where)
+                            .start(Filtered.class)) {
+                        await().until(() -> queue.depth(group) == 0);
+                    }
+                }
+                assertEquals(1, output.linesWith("gets up to 2 messages that others have read. A group with fromNow").size());
+            }
+        });
     }
 
     @SpringTest

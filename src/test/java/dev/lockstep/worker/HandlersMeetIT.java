@@ -20,8 +20,10 @@ import dev.lockstep.worker.spi.Subscribe;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.awaitility.Awaitility;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
@@ -103,6 +105,25 @@ class HandlersMeetIT {
             Awaitility.await().atMost(1, TimeUnit.MINUTES).untilAsserted(() -> assertEquals(List.of("9 f"),
                 TestDatabase.ofTestServer().texts("select concat(retry_limit, ' ', ordered) from lockstep.queue where name = ?",
                     queue.name())));
+        }
+    }
+
+    @Test
+    void aHandlerWhoseFilterWasRemovedWaitsUntilTheGroupHasNoneEither() {
+        TestQueue queue = new TestQueue();
+        queue.pop("consumerGroup", "g", "subscriptionMode", "all", "where", "data = 'mine'");
+        queue.push("mine");
+        AtomicBoolean isRemoved = new AtomicBoolean();
+        List<String> calls = new CopyOnWriteArrayList<>();
+        try (HandlerRegistration running = start(queue, Map.of(), (message, context) -> {
+            calls.add(message.as(String.class) + " " + isRemoved.get());
+            return HandlerResult.completed();
+        })) {
+            Awaitility.await().during(1, TimeUnit.SECONDS).until(calls::isEmpty);
+            isRemoved.set(true);
+            Broker.ofTestServer().http().post("/api/v1/consumer-groups/g/subscription", Map.of("queue", queue.name(), "where", ""));
+            queue.push("other");
+            Awaitility.await().atMost(1, TimeUnit.MINUTES).untilAsserted(() -> assertEquals(List.of("mine true", "other true"), calls));
         }
     }
 }

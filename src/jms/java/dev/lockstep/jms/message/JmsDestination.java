@@ -1,5 +1,6 @@
 package dev.lockstep.jms.message;
 
+import dev.lockstep.internal.JmsQueues;
 import jakarta.jms.Destination;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.Topic;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** A queue or a topic. Both are a queue of Lockstep, whose name tells which. */
 @NullMarked
 public abstract class JmsDestination implements Destination, Serializable {
-    static final String TOPIC = "topic.";
+    static final String TOPIC = JmsQueues.TOPIC_PREFIX;
     /** The server keeps these names for temporary queues. */
     static final String TEMPORARY = "temporary.lockstep.";
     /** Leaves room for the name of a subscription or a message group. */

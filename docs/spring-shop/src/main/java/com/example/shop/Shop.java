@@ -27,13 +27,13 @@ public class Shop {
         return order;
     }
 
-    @LockstepListener(queue = "spring-payments", group = "shop", concurrency = "4")
+    @LockstepListener(queue = "spring-payments", concurrency = "4")
     void pay(Payment payment) {
         orders.findById(payment.orderId()).orElseThrow().pay(payment.amount());
         lockstep.push("spring-receipts", payment);
     }
 
-    @LockstepListener(queue = "spring-receipts", group = "shop", concurrency = "2")
+    @LockstepListener(queue = "spring-receipts", concurrency = "2")
     void writeReceipt(Payment payment) {
         jdbc.sql("insert into shop_receipt (order_id, amount) values (?, ?)").params(payment.orderId(), payment.amount()).update();
     }
