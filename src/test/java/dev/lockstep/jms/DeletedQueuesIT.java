@@ -24,7 +24,7 @@ class DeletedQueuesIT extends MessagingCase {
 
     private JsonNode delete(String stored) {
         JsonNode before = options(stored);
-        assertEquals(200, broker.http().send("DELETE", "/api/v1/resources/queues/" + stored, null).status());
+        assertEquals(200, broker.http().send("DELETE", "/api/v1/resources/queues/" + stored, null, Map.of()).status());
         return before;
     }
 
