@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** How one transaction of a handler has ended. {@code isLate} says that its lease had expired by then. */
+/** How one transaction of a handler has ended. */
 @NullMarked
 sealed interface Attempt {
     record Committed(List<Leased> messages) implements Attempt {
@@ -16,14 +16,14 @@ sealed interface Attempt {
     }
 
     /** The handler has returned another result than {@code completed}. */
-    record Declined(@Nullable HandlerResult result, boolean isLate) implements Attempt {
+    record Declined(@Nullable HandlerResult result) implements Attempt {
     }
 
-    record Failed(Throwable failure, boolean isLate) implements Attempt {
+    record Failed(Throwable failure) implements Attempt {
     }
 
     /** The transaction has had a conflict or lost its connection, which is no fault of the message. */
-    record Disrupted(Throwable failure, boolean isLate, boolean mayHaveCommitted) implements Attempt {
+    record Disrupted(Throwable failure, boolean mayHaveCommitted) implements Attempt {
     }
 
     /** A list of several messages has not succeeded, for whatever reason. */

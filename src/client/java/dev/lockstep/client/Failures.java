@@ -1,6 +1,7 @@
 package dev.lockstep.client;
 
-import dev.lockstep.worker.spi.DeadLettered;
+import dev.lockstep.internal.RetryTable;
+import dev.lockstep.internal.RetryTable.Outcome;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -18,6 +19,15 @@ final class Failures {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
     }
 
+    static Outcome outcomeOf(Throwable failure, boolean isStopping, boolean isDisrupted) {
+        return RetryTable.outcomeOf(failure, outcome -> switch (outcome) {
+            case STOPPED -> isStopping;
+            case DISRUPTED -> isDisrupted;
+            case NO_RIGHT -> MissingRight.isCauseOf(failure);
+            default -> false;
+        });
+    }
+
     static boolean isLeaseLost(Throwable failure) {
         return hasState(failure, "LK002");
     }
@@ -25,11 +35,6 @@ final class Failures {
     /** An earlier statement of the transaction has failed. */
     static boolean isAborted(Throwable failure) {
         return hasState(failure, "25P02");
-    }
-
-    /** A queue or the storage has no room for a push. */
-    static boolean isFull(Throwable failure) {
-        return hasState(failure, SqlQueueFullException.STATE) || causes(failure).anyMatch(QueueFullException.class::isInstance);
     }
 
     /** A deadlock, or a conflict above READ COMMITTED. */
@@ -50,11 +55,6 @@ final class Failures {
     /** PostgreSQL has closed the connection because it stops, or at an administrator's request. */
     static boolean isShutdown(Throwable failure) {
         return hasState(failure, "57P0[123]");
-    }
-
-    /** Another attempt would fail too. */
-    static boolean isFinal(Throwable failure) {
-        return causes(failure).anyMatch(cause -> cause.getClass().isAnnotationPresent(DeadLettered.class));
     }
 
     private static boolean hasState(Throwable failure, String states) {

@@ -1,6 +1,5 @@
 package dev.lockstep.client;
 
-import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -23,12 +22,9 @@ final class MissingRight extends IllegalStateException {
         return Failures.causes(failure).anyMatch(MissingRight::isRefusal);
     }
 
-    /** Throws if that is the cause of a failure. */
-    static void throwIfCauseOf(Throwable failure, String subject) {
-        Optional<Throwable> refusal = Failures.causes(failure).filter(MissingRight::isRefusal).findFirst();
-        if (refusal.isPresent()) {
-            throw new MissingRight(subject, refusal.get());
-        }
+    /** For a failure of which that is the cause. */
+    static MissingRight of(Throwable failure, String subject) {
+        return new MissingRight(subject, Failures.causes(failure).filter(MissingRight::isRefusal).findFirst().orElseThrow());
     }
 
     private static boolean isRefusal(Throwable failure) {

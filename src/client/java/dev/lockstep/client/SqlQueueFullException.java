@@ -1,5 +1,6 @@
 package dev.lockstep.client;
 
+import dev.lockstep.internal.RetryTable;
 import java.sql.SQLTransientException;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public class SqlQueueFullException extends SQLTransientException {
-    static final String STATE = "LK003";
+    static final String STATE = RetryTable.FULL;
     private static final long serialVersionUID = 1;
 
     /** Creates the exception. The constructor is public so that test doubles can throw it. */

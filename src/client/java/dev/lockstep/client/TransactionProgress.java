@@ -1,10 +1,12 @@
 package dev.lockstep.client;
 
+import dev.lockstep.internal.RetryTable.Outcome;
 import dev.lockstep.worker.spi.HandlerResult;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -25,10 +27,11 @@ final class TransactionProgress {
 
     private enum Stage { ACKING, HANDLING, HANDLED, COMMITTING }
 
+    private static final Set<Outcome> COUNTING = Set.of(Outcome.FAILED, Outcome.FATAL);
+
     private final TransactionPolicy policy;
     private Stage stage = Stage.ACKING;
     private long begunAt;
-    private long leaseEndsAt;
     private @Nullable Connection unpooled;
     private boolean isDatabaseToBlame;
     /** The handler's failure, if the transactor runs the work again because of it. */
@@ -44,9 +47,8 @@ final class TransactionProgress {
     }
 
     /** From here on a failure counts, and the lease cannot be renewed. */
-    void handling(Lease lease) {
+    void handling() {
         stage = Stage.HANDLING;
-        leaseEndsAt = lease.endsAt();
     }
 
     /** Asks the connection, because the exception may hide the cause: Hibernate's find returns null on a broken connection. */
@@ -70,7 +72,7 @@ final class TransactionProgress {
 
     /** Whether the failure is the handler's own. If so, it counts even if the repetition finds the lease expired. */
     boolean allowRepetition(Throwable failure) {
-        if (stage != Stage.HANDLING || isExcused(failure) || Failures.isFull(failure) || MissingRight.isCauseOf(failure)) {
+        if (stage != Stage.HANDLING || !COUNTING.contains(Failures.outcomeOf(failure, false, isExcused(failure)))) {
             return false;
         }
         repeatedAfter = failure;
@@ -83,23 +85,18 @@ final class TransactionProgress {
             return new Attempt.ListFailed(messages, failure, mayHaveCommitted);
         }
         if (stage == Stage.ACKING) {
-            return repeatedAfter != null && Failures.isLeaseLost(failure) ? new Attempt.Failed(repeatedAfter, isLate())
+            return repeatedAfter != null && Failures.isLeaseLost(failure) ? new Attempt.Failed(repeatedAfter)
                 : new Attempt.NotAcked(failure);
         }
         if (failure instanceof NotCompleted returned) {
-            return new Attempt.Declined(returned.result, isLate());
+            return new Attempt.Declined(returned.result);
         }
-        return isExcused(failure) && !Failures.isFull(failure) ? new Attempt.Disrupted(failure, isLate(), mayHaveCommitted)
-            : new Attempt.Failed(failure, isLate());
+        return isExcused(failure) ? new Attempt.Disrupted(failure, mayHaveCommitted) : new Attempt.Failed(failure);
     }
 
     /** Called by another thread. It ignores the stage, because the interrupt makes the handler's thread change the stage. */
     Attempt outcomeOfTimeout(List<Leased> messages, Throwable timeout) {
-        return messages.size() > 1 ? new Attempt.ListFailed(messages, timeout, false) : new Attempt.Failed(timeout, isLate());
-    }
-
-    private boolean isLate() {
-        return System.nanoTime() - leaseEndsAt > 0;
+        return messages.size() > 1 ? new Attempt.ListFailed(messages, timeout, false) : new Attempt.Failed(timeout);
     }
 
     /** Only a conflict or a lost connection of this transaction is excused. The same errors from another one are the handler's. */

@@ -3,24 +3,20 @@ package dev.lockstep.client;
 import dev.lockstep.client.AckingTransaction.Plan;
 import dev.lockstep.client.Assignment.Turn;
 import dev.lockstep.client.internal.ResultAcks;
+import dev.lockstep.internal.LateOutcomes;
+import dev.lockstep.internal.RetryTable;
+import dev.lockstep.internal.RetryTable.Outcome;
+import dev.lockstep.internal.RetryTable.Verdict;
 import dev.lockstep.step.Ack;
-import dev.lockstep.step.AckError;
 import java.lang.System.Logger.Level;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs the transactions of a handler, and decides what follows each. A failure is reported over HTTP, after the rollback. */
 @NullMarked
 final class TransactionalHandling implements Consumer.Handler {
-    /** So many conflicts and lost connections in one delivery count as one failure. */
-    private static final int MAX_UNCOUNTED = 10;
-    private static final int MAX_UNREPORTED = 10_000;
-
-    private record Unreported(int attempt, Ack outcome, long since) {
+    private record Unreported(Ack outcome, long since) {
         /** Empty for a snooze whose time has passed. */
         Optional<Ack> remainder() {
             if (outcome.status().isFailure()) {
@@ -33,11 +29,7 @@ final class TransactionalHandling implements Consumer.Handler {
 
     private final Plan plan;
     private final Completer completer;
-    /**
-     * Failures and snoozes that the server has refused, because the lease had expired: it cannot be renewed while the ack locks the
-     * message. They are reported at the next delivery. Otherwise a slow handler would never reach the retry limit, or never rest.
-     */
-    private final Map<UUID, Unreported> unreported = new ConcurrentHashMap<>();
+    private final LateOutcomes<Unreported> unreported = new LateOutcomes<>();
 
     TransactionalHandling(Plan plan, Completer completer) {
         this.plan = plan;
@@ -50,9 +42,7 @@ final class TransactionalHandling implements Consumer.Handler {
         for (Optional<Turn> turn = assignment.next(); turn.isPresent(); turn = assignment.next()) {
             Delivery delivery = new Delivery(assignment, turn.get());
             if (!delivery.reportEarlierOutcome()) {
-                Attempt attempt =
-                    new AckingTransaction(plan, assignment, turn.get(), delivery.settlement.mdc(), delivery::settleAndGoOn).execute();
-                delivery.settle(attempt);
+                delivery.run();
             }
         }
     }
@@ -64,6 +54,7 @@ final class TransactionalHandling implements Consumer.Handler {
         private final Leased leased;
         private final Ack ack;
         private final Settlement settlement;
+        private volatile Runnable ended = () -> { };
 
         Delivery(Assignment assignment, Turn turn) {
             this.assignment = assignment;
@@ -78,22 +69,32 @@ final class TransactionalHandling implements Consumer.Handler {
 
         /** Returns whether there was one. It has then used up this delivery. */
         boolean reportEarlierOutcome() {
-            Unreported earlier = unreported.remove(leased.id());
-            if (earlier == null || earlier.attempt() >= leased.received().attempt()) {
-                return false;
-            }
-            Optional<Ack> remainder = earlier.remainder();
-            remainder.ifPresent(outcome -> report(outcome.lease(ack.leaseId()), false));
+            Optional<Ack> remainder = unreported.takeBefore(leased.id(), leased.received().attempt()).flatMap(Unreported::remainder);
+            remainder.ifPresent(outcome -> report(outcome.lease(ack.leaseId())));
             return remainder.isPresent();
         }
 
-        void settleAndGoOn(Attempt timedOut) {
-            settle(timedOut);
-            handle(assignment);
+        void run() {
+            ended = unreported.begin(leased.id(), leased.received().attempt());
+            end(new AckingTransaction(plan, assignment, turn, settlement.mdc(), timedOut -> {
+                end(timedOut);
+                handle(assignment);
+            }).execute());
+        }
+
+        private void end(Attempt attempt) {
+            try {
+                settle(attempt);
+            } finally {
+                // after a timeout, the thread that has taken over may still be reporting
+                if (!(attempt instanceof Attempt.Abandoned)) {
+                    ended.run();
+                }
+            }
         }
 
         /** An abandoned call needs nothing: after a stop its messages are released, and after a timeout another thread has them. */
-        void settle(Attempt attempt) {
+        private void settle(Attempt attempt) {
             if (attempt instanceof Attempt.Committed committed) {
                 assignment.settled(committed.messages());
             } else if (attempt instanceof Attempt.ListFailed list) {
@@ -103,16 +104,16 @@ final class TransactionalHandling implements Consumer.Handler {
             } else if (attempt instanceof Attempt.NotAcked notAcked) {
                 notAcked(notAcked.failure());
             } else if (attempt instanceof Attempt.Declined declined) {
-                report(ResultAcks.of(declined.result(), ack, reason -> settlement.failed(reason, null)), declined.isLate());
+                report(ResultAcks.of(declined.result(), ack, reason -> settlement.failed(reason, null)));
             } else if (attempt instanceof Attempt.Disrupted disrupted) {
-                disrupted(disrupted);
+                failed(disrupted.failure(), turn.repetitions() + 1, disrupted.mayHaveCommitted());
             } else if (attempt instanceof Attempt.Failed failed) {
-                failed(failed.failure(), failed.isLate());
+                failed(failed.failure(), 0, false);
             }
         }
 
         private boolean mayRepeat() {
-            return turn.repetitions() + 1 < MAX_UNCOUNTED;
+            return RetryTable.verdictOn(Outcome.DISRUPTED, turn.repetitions() + 1) == Verdict.RUN_AGAIN;
         }
 
         private void notAcked(Throwable failure) {
@@ -138,37 +139,18 @@ final class TransactionalHandling implements Consumer.Handler {
             return (leased.lease().size() == 1 || !plan.policy().hasEverAcked()) && leased.lease().extend();
         }
 
-        /** The next ack tells whether a commit without an answer has happened. */
-        private void disrupted(Attempt.Disrupted attempt) {
-            if (mayRepeat()) {
-                settlement.logFailure(Level.DEBUG, "The transaction of " + settlement.subject() + " is repeated", attempt.failure());
-                assignment.repeat(turn, attempt.mayHaveCommitted());
-            } else {
-                failed(attempt.failure(), attempt.isLate());
+        /** If the message runs again, its next ack tells whether a commit without an answer has happened. */
+        private void failed(Throwable failure, int disruptions, boolean mayHaveCommitted) {
+            Verdict verdict = settlement.verdictOn(failure, disruptions);
+            settlement.ackOf(verdict, failure).ifPresent(this::report);
+            if (verdict == Verdict.RUN_AGAIN) {
+                assignment.repeat(turn, mayHaveCommitted);
             }
         }
 
-        private void failed(Throwable failure, boolean isLate) {
-            if (settlement.wasStopped(failure)) {
-                return;
-            }
-            if (Failures.isFull(failure)) {
-                settlement.logFailure(Level.WARNING, "The handler of " + settlement.subject() + " waits for room: " + failure, null);
-                report(ack.retry().delay(ResultAcks.PAUSE), isLate);
-            } else {
-                report(settlement.failed(AckError.describe(failure), failure), isLate);
-            }
-        }
-
-        private void report(Ack outcome, boolean isLate) {
-            boolean hasCounted = isLate && settlement.settleWithoutLease(outcome)
-                || settlement.settle(outcome) == Settlement.Result.COMMITTED;
-            if (!hasCounted) {
-                if (unreported.size() >= MAX_UNREPORTED) {
-                    // other consumers have settled them
-                    unreported.clear();
-                }
-                unreported.put(leased.id(), new Unreported(leased.received().attempt(), outcome, System.nanoTime()));
+        private void report(Ack outcome) {
+            if (settlement.settle(outcome) != Settlement.Result.COMMITTED) {
+                unreported.keep(leased.id(), leased.received().attempt(), new Unreported(outcome, System.nanoTime()));
             }
             assignment.failed(leased);
         }

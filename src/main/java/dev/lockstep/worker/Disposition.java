@@ -1,6 +1,8 @@
 package dev.lockstep.worker;
 
 import dev.lockstep.hold.HeldMessage;
+import dev.lockstep.internal.RetryTable;
+import dev.lockstep.internal.RetryTable.Outcome;
 import dev.lockstep.platform.database.DatabaseException;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.SecondDataSource;
@@ -71,36 +73,37 @@ public record Disposition(Action action, long delayMillis, String reason, boolea
         if (result.kind() == null) {
             return deadLetter("the handler returned a result without a kind", null);
         }
-        return switch (result.kind()) {
-            case COMPLETED -> new Disposition(Action.COMPLETE, 0, null, false, null);
-            case ARCHIVED -> new Disposition(Action.ARCHIVE, 0, null, false, null);
+        return switch (RetryTable.verdictOn(RetryTable.outcomeOf(result), 0)) {
+            case ACK -> new Disposition(result.kind() == HandlerResult.Kind.ARCHIVED ? Action.ARCHIVE : Action.COMPLETE, 0, null, false, null);
             case DEAD_LETTER -> new Disposition(Action.DEAD_LETTER, 0, result.reason() == null ? "no reason given" : cut(result.reason()), false, null);
-            case ABANDON -> result.isSnooze() ? delayed(Action.SNOOZE, result.delay(), result.reason()) : abandoned(result.reason());
-            case RETRY -> delayed(Action.RETRY, result.delay(), "the handler asked for another attempt");
+            case SNOOZE -> delayed(Action.SNOOZE, result, result.reason());
+            case RETRY -> delayed(Action.RETRY, result, "the handler asked for another attempt");
+            default -> abandoned(result.reason());
         };
     }
 
-    /** Checks the delay again, because the constructor of a result does not. */
-    private static Disposition delayed(Action action, Duration delay, String reason) {
+    private static Disposition delayed(Action action, HandlerResult result, String reason) {
         try {
-            HandlerResult.requireDelay(delay);
+            return new Disposition(action, RetryTable.delayOf(result).toMillis(), reason, false, null);
         } catch (IllegalArgumentException invalid) {
             return deadLetter(invalid.getMessage(), invalid);
         }
-        long millis = delay.toMillis();
-        boolean roundUp = Duration.ofMillis(millis).compareTo(delay) < 0;
-        return new Disposition(action, roundUp ? millis + 1 : millis, reason, false, null);
     }
 
     /** For what a handler threw. If it was asked to stop, it has not failed. */
     static Disposition of(Throwable thrown, HandlerPlan.RetryRule retry, FailureClassifier classifier, int attempt, boolean stopRequested) {
-        if (stopRequested) {
-            return abandoned("stopped: " + text(thrown));
-        }
-        if (isPause(thrown)) {
-            return abandoned(text(thrown));
-        }
-        return retry.isRetryable(thrown, classifier) ? failed(text(thrown), thrown, retry, attempt) : deadLetter(text(thrown), thrown);
+        Outcome outcome = RetryTable.outcomeOf(thrown, one -> switch (one) {
+            case STOPPED -> stopRequested;
+            case NO_ROOM -> isPause(thrown);
+            case FATAL -> !retry.isRetryable(thrown, classifier);
+            default -> false;
+        });
+        return switch (RetryTable.verdictOn(outcome, 0)) {
+            case RETRY -> failed(text(thrown), thrown, retry, attempt);
+            case DEAD_LETTER -> deadLetter(text(thrown), thrown);
+            case RELEASE -> abandoned("stopped: " + text(thrown));
+            default -> abandoned(text(thrown));
+        };
     }
 
     /** For what a handler threw in transactional mode. */

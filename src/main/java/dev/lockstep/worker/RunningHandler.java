@@ -2,7 +2,7 @@ package dev.lockstep.worker;
 
 import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.internal.CallState;
-import dev.lockstep.worker.UncountedFailures.LateFailures;
+import dev.lockstep.internal.LateOutcomes;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
@@ -19,7 +19,7 @@ interface RunningHandler {
 
     PrefetchBuffer buffer();
 
-    LateFailures lateFailures();
+    LateOutcomes<Disposition> lateFailures();
 
     /** False once a stop is requested. */
     boolean isStarted();

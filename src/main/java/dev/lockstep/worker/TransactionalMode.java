@@ -62,7 +62,7 @@ public class TransactionalMode {
         try {
             Object key = transaction.key();
             HandlerCall call = worker.call(taken.messages(), state, () -> transaction.isCurrent(key));
-            Optional<Disposition> earlier = worker.lateFailures().takeBefore(call);
+            Optional<Disposition> earlier = worker.lateFailures().takeBefore(call.held().message().id(), call.attempt());
             if (earlier.isPresent()) {
                 transaction.rollBack();
                 ending = undo(releases, call, earlier.get());
@@ -179,7 +179,7 @@ public class TransactionalMode {
             return undo(releases, call, disposition);
         }
         return undo(releases, call, disposition, why -> {
-            worker.lateFailures().add(call, disposition);
+            worker.lateFailures().keep(call.held().message().id(), call.attempt(), disposition);
             releases.awaitRedelivery(call.held());
             call.reportAbandoned(Disposition.abandoned(why), "its commit has outlasted the lease, and its failure counts later");
             return Ending.after(Duration.ZERO);

@@ -1,10 +1,11 @@
 package dev.lockstep.worker;
 
 import dev.lockstep.hold.HeldMessage;
+import dev.lockstep.internal.RetryTable;
+import dev.lockstep.internal.RetryTable.Outcome;
+import dev.lockstep.internal.RetryTable.Verdict;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Map;
-import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
 
@@ -12,37 +13,12 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 @ApplicationScoped
 public class UncountedFailures {
-    private static final int MAX_IN_A_ROW = 10;
     /** Bounds the map, because entries of messages that other nodes settle are never removed. */
     private static final int MAX_MESSAGES = 10_000;
 
     private record MessageKey(String group, long partitionId, long offset) {
         static MessageKey of(HeldMessage held) {
             return new MessageKey(held.group(), held.partitionId(), held.message().offset());
-        }
-    }
-
-    /**
-     * The failures of one handler's commits that have outlasted their lease, which cannot be renewed while a commit locks the message. Each
-     * is counted at the next delivery, in place of a call. Otherwise such a job would never reach the retry limit.
-     */
-    static final class LateFailures {
-        private record Late(int attempt, Disposition failure) {
-        }
-
-        private final Map<UUID, Late> byMessage = new ConcurrentHashMap<>();
-
-        void add(HandlerCall call, Disposition failure) {
-            if (byMessage.size() >= MAX_MESSAGES) {
-                byMessage.clear();
-            }
-            byMessage.put(call.held().message().id(), new Late(call.attempt(), failure));
-        }
-
-        /** Removes the failure of an earlier attempt. After a seek, the attempts begin anew. */
-        Optional<Disposition> takeBefore(HandlerCall call) {
-            return Optional.ofNullable(byMessage.remove(call.held().message().id())).filter(late -> late.attempt() < call.attempt())
-                .map(Late::failure);
         }
     }
 
@@ -56,11 +32,12 @@ public class UncountedFailures {
         if (counts.size() >= MAX_MESSAGES) {
             counts.clear();
         }
-        if (counts.merge(MessageKey.of(call.held()), 1, Integer::sum) < MAX_IN_A_ROW) {
+        int disruptions = counts.merge(MessageKey.of(call.held()), 1, Integer::sum);
+        if (RetryTable.verdictOn(Outcome.DISRUPTED, disruptions) == Verdict.RUN_AGAIN) {
             return disposition;
         }
-        return call.failed("the connection, a lock or the version of a key was lost " + MAX_IN_A_ROW + " times in a row, at last by: "
-            + disposition.reason(), disposition.failure());
+        return call.failed("the connection, a lock or the version of a key was lost " + RetryTable.MAX_DISRUPTIONS
+            + " times in a row, at last by: " + disposition.reason(), disposition.failure());
     }
 
     /** The messages of the call are settled. */

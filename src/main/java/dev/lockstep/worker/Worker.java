@@ -5,13 +5,13 @@ import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.hold.RetryBarrier;
 import dev.lockstep.internal.CallState;
 import dev.lockstep.internal.HotPartitionDetector;
+import dev.lockstep.internal.LateOutcomes;
 import dev.lockstep.internal.SequentialHandler;
 import dev.lockstep.platform.deployment.PayaraApplication;
 import dev.lockstep.platform.deployment.WildFlyApplication;
 import dev.lockstep.platform.error.FailureLog;
 import dev.lockstep.platform.error.LogText;
 import dev.lockstep.worker.Slot.State;
-import dev.lockstep.worker.UncountedFailures.LateFailures;
 import dev.lockstep.worker.spi.DeployedHandler;
 import dev.lockstep.worker.spi.HandlerRegistration.Selecting;
 import dev.lockstep.worker.spi.PoolSharing;
@@ -39,7 +39,7 @@ final class Worker implements RunningHandler {
     private final HandlerQueue queue;
     private final Services services;
     private final PrefetchBuffer buffer;
-    private final LateFailures lateFailures = new LateFailures();
+    private final LateOutcomes<Disposition> lateFailures = new LateOutcomes<>();
     private final LeaseReleases releases;
     private final boolean isSequential;
     private final boolean sharesPool;
@@ -126,7 +126,7 @@ final class Worker implements RunningHandler {
     }
 
     @Override
-    public LateFailures lateFailures() {
+    public LateOutcomes<Disposition> lateFailures() {
         return lateFailures;
     }
 

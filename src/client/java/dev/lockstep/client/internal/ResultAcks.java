@@ -1,5 +1,6 @@
 package dev.lockstep.client.internal;
 
+import dev.lockstep.internal.RetryTable;
 import dev.lockstep.step.Ack;
 import dev.lockstep.worker.spi.HandlerResult;
 import java.time.Duration;
@@ -26,21 +27,17 @@ public final class ResultAcks {
         if (result == null || result.kind() == null) {
             return onInvalid.apply("the handler returned no result");
         }
-        return switch (result.kind()) {
-            case COMPLETED -> ack;
-            case RETRY -> delayed(ack.failed("the handler asked for another attempt"), result.delay(), ack);
-            case DEAD_LETTER -> ack.deadLetter(result.reason());
-            case ABANDON -> delayed(ack.retry(), result.isSnooze() ? result.delay() : PAUSE, ack);
-            case ARCHIVED -> onInvalid.apply("only a handler in the server can archive a message");
-        };
-    }
-
-    /** Checks the delay, because the constructor of a result does not. */
-    private static Ack delayed(Ack outcome, Duration delay, Ack ack) {
         try {
-            return outcome.delay(Duration.ofMillis(HandlerResult.requireDelay(delay).plusNanos(999_999).toMillis()));
-        } catch (IllegalArgumentException invalid) {
-            return ack.deadLetter(invalid.getMessage());
+            return switch (RetryTable.verdictOn(RetryTable.outcomeOf(result), 0)) {
+                case ACK -> result.kind() == HandlerResult.Kind.COMPLETED ? ack
+                    : onInvalid.apply("only a handler in the server can archive a message");
+                case RETRY -> ack.failed("the handler asked for another attempt").delay(RetryTable.delayOf(result));
+                case DEAD_LETTER -> ack.deadLetter(result.reason());
+                case SNOOZE -> ack.retry().delay(RetryTable.delayOf(result));
+                default -> ack.retry().delay(PAUSE);
+            };
+        } catch (IllegalArgumentException invalidDelay) {
+            return ack.deadLetter(invalidDelay.getMessage());
         }
     }
 }
