@@ -1,6 +1,8 @@
 package dev.lockstep.spring;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.internal.JmsQueues;
+import dev.lockstep.internal.TypedJson;
 import dev.lockstep.step.Json;
 import dev.lockstep.worker.spi.Message;
 import java.nio.ByteBuffer;
@@ -18,15 +20,13 @@ final class JmsMessages {
 
     /** The text of a property that is no header, because of its name or its type. */
     static Optional<String> property(Message message, String name) {
-        return Optional.ofNullable(message.headers().get("jms-properties")).flatMap(JmsMessages::parse).map(all -> all.get(name))
-            // a value such as {"long":"7"}
-            .map(value -> value.isObject() && value.size() == 1 ? value.elements().next() : value)
-            .filter(value -> value.isValueNode() && !value.isNull()).map(JsonNode::asText);
+        return Optional.ofNullable(message.headers().get(TypedJson.PROPERTIES)).flatMap(JmsMessages::parse).map(all -> all.get(name))
+            .map(TypedJson::value).map(String::valueOf);
     }
 
     /** The text of a {@code TextMessage}, or of a {@code BytesMessage} in UTF-8. */
     static Optional<String> text(Message message) {
-        if (!message.headers().containsKey("jms-id")) {
+        if (!message.headers().containsKey(JmsQueues.ID_HEADER)) {
             return Optional.empty();
         }
         Optional<String> string = parse(message.payload()).filter(JsonNode::isTextual).map(JsonNode::textValue);

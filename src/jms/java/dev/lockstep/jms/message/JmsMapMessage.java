@@ -1,5 +1,6 @@
 package dev.lockstep.jms.message;
 
+import dev.lockstep.internal.TypedJson;
 import dev.lockstep.step.Json;
 import jakarta.jms.JMSException;
 import jakarta.jms.MapMessage;

@@ -2,6 +2,7 @@ package dev.lockstep.jms.message;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.lockstep.internal.TypedJson;
 import dev.lockstep.step.Json;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageEOFException;

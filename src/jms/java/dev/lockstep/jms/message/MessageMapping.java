@@ -1,6 +1,7 @@
 package dev.lockstep.jms.message;
 
 import dev.lockstep.internal.JmsQueues;
+import dev.lockstep.internal.TypedJson;
 import dev.lockstep.internal.WireText;
 import dev.lockstep.queues.Head;
 import dev.lockstep.step.Ack;
@@ -20,7 +21,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -40,9 +40,6 @@ public final class MessageMapping {
     private static final String DELIVERY_TIME = "jms-delivery-time";
     private static final String DELIVERY_MODE = "jms-delivery-mode";
     private static final String PRIORITY = "jms-priority";
-    private static final String PROPERTIES = "jms-properties";
-    /** Names that are both a header and a property. */
-    private static final Pattern PLAIN = Pattern.compile("(?!jms-|queen-|correlation-id$|reply-to$)[a-z0-9._-]{1,64}");
     /** Leaves room for the headers above. */
     private static final int MAX_PLAIN = 48;
     /** Orders to Artemis that Lockstep would not follow, and what to use instead. */
@@ -140,13 +137,13 @@ public final class MessageMapping {
                 continue;
             }
             Object value = Conversions.ofProperty(message.getObjectProperty(name));
-            if (value instanceof String text && headers.size() < MAX_PLAIN && PLAIN.matcher(name).matches()) {
+            if (value instanceof String text && headers.size() < MAX_PLAIN && TypedJson.PLAIN.matcher(name).matches()) {
                 headers.put(name, text);
             } else {
                 typed.put(WireText.requireUnicode(name), value);
             }
         }
-        put(headers, PROPERTIES, typed.isEmpty() ? null : TypedJson.ofMap(typed), null);
+        put(headers, TypedJson.PROPERTIES, typed.isEmpty() ? null : TypedJson.ofMap(typed), null);
         return headers;
     }
 
@@ -199,9 +196,9 @@ public final class MessageMapping {
 
     private static void readProperties(Head head, Map<String, @Nullable Object> properties) {
         head.headers().forEach((name, value) -> {
-            if (name.equals(PROPERTIES)) {
+            if (name.equals(TypedJson.PROPERTIES)) {
                 properties.putAll(TypedJson.map(new Json(value).tree()));
-            } else if (PLAIN.matcher(name).matches()) {
+            } else if (TypedJson.PLAIN.matcher(name).matches()) {
                 properties.putIfAbsent(name, value);
             }
         });

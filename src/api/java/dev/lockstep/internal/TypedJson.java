@@ -1,4 +1,4 @@
-package dev.lockstep.jms.message;
+package dev.lockstep.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -7,24 +7,33 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Values as JSON. Strings, booleans and ints are plain; any other is an object with its type and its text, as {@code {"long":"7"}}. */
+/**
+ * The values of JMS properties and bodies as JSON. Strings, booleans and ints are plain; any other is an object with its type and its text,
+ * as {@code {"long":"7"}}. Reading anything else throws an {@link IllegalArgumentException}.
+ */
 @NullMarked
-final class TypedJson {
+public final class TypedJson {
+    /** The header with the properties of a JMS message that are no headers themselves. */
+    public static final String PROPERTIES = "jms-properties";
+    /** Names that are both a header and a property. */
+    public static final Pattern PLAIN = Pattern.compile("(?!jms-|queen-|correlation-id$|reply-to$)[a-z0-9._-]{1,64}");
+
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private TypedJson() {
     }
 
-    static JsonNode ofMap(Map<String, @Nullable Object> values) {
+    public static JsonNode ofMap(Map<String, @Nullable Object> values) {
         ObjectNode object = NODES.objectNode();
         values.forEach((name, value) -> object.set(name, of(value)));
         return object;
     }
 
-    static JsonNode of(@Nullable Object value) {
+    public static JsonNode of(@Nullable Object value) {
         if (value instanceof byte[] bytes) {
             return NODES.objectNode().put("bytes", bytes);
         }
@@ -37,14 +46,14 @@ final class TypedJson {
         return value == null ? NODES.nullNode() : NODES.pojoNode(value);
     }
 
-    static Map<String, @Nullable Object> map(JsonNode object) {
+    public static Map<String, @Nullable Object> map(JsonNode object) {
         require(object.isObject(), "an object");
         Map<String, @Nullable Object> values = new LinkedHashMap<>();
         object.properties().forEach(field -> values.put(field.getKey(), value(field.getValue())));
         return values;
     }
 
-    static @Nullable Object value(JsonNode node) {
+    public static @Nullable Object value(JsonNode node) {
         if (node.isNull() || node.isTextual()) {
             return node.textValue();
         }
@@ -71,12 +80,12 @@ final class TypedJson {
         };
     }
 
-    static byte[] bytes(JsonNode base64) {
+    public static byte[] bytes(JsonNode base64) {
         require(base64.isTextual(), "a string in Base64");
         return Base64.getDecoder().decode(base64.textValue());
     }
 
-    static void require(boolean holds, String expected) {
+    public static void require(boolean holds, String expected) {
         if (!holds) {
             throw new IllegalArgumentException(expected + " was expected");
         }
