@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.lockstep.spring.SpringDiscoveryIT.Mails;
+import dev.lockstep.step.Ack;
 import dev.lockstep.testing.TestQueue;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
+import org.springframework.jms.annotation.JmsListener;
 import org.springframework.test.annotation.DirtiesContext.HierarchyMode;
 import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.context.ContextConfiguration;
@@ -20,6 +23,7 @@ import org.springframework.test.context.TestContextManager;
 /** Spring keeps the application of a test class running for later ones. Meanwhile it must not take the messages of others. */
 class SpringTestContextsIT extends OnSharedServer {
     private static TestQueue queue;
+    private static TestQueue letters;
 
     static class Loader implements SmartContextLoader {
         @Override
@@ -28,7 +32,17 @@ class SpringTestContextsIT extends OnSharedServer {
 
         @Override
         public ApplicationContext loadContext(MergedContextConfiguration configuration) {
-            return new Application().with("queue", queue.name()).start(Mails.class);
+            return new Application().withJms().with("queue", queue.name()).with("letters", letters.name())
+                .start(Mails.class, Letters.class);
+        }
+    }
+
+    static class Letters {
+        private final List<String> read = new CopyOnWriteArrayList<>();
+
+        @JmsListener(destination = "${letters}")
+        void read(String text) {
+            read.add(text);
         }
     }
 
@@ -36,6 +50,8 @@ class SpringTestContextsIT extends OnSharedServer {
     static class First {
         @Autowired
         Mails mails;
+        @Autowired
+        Letters letters;
         @Autowired
         LockstepListeners listeners;
     }
@@ -47,6 +63,7 @@ class SpringTestContextsIT extends OnSharedServer {
     @SpringTest
     void onlyTheContextOfTheRunningTestsListens() throws Exception {
         queue = new TestQueue();
+        letters = new TestQueue();
         First first = new First();
         Second second = new Second();
         TestContextManager earlier = begin(first);
@@ -62,6 +79,7 @@ class SpringTestContextsIT extends OnSharedServer {
             handle("5", "6");
             outer.afterTestClass();
             assertEquals(List.of(List.of("5", "6"), List.of("1", "2", "3", "4")), List.of(first.mails.get(), second.mails.get()));
+            assertEquals(List.of(first.mails.get(), second.mails.get()), List.of(first.letters.read, second.letters.read));
         } finally {
             earlier.getTestContext().markApplicationContextDirty(HierarchyMode.EXHAUSTIVE);
             later.getTestContext().markApplicationContextDirty(HierarchyMode.EXHAUSTIVE);
@@ -77,6 +95,7 @@ class SpringTestContextsIT extends OnSharedServer {
 
     private static void handle(String... texts) {
         queue.pushAll(List.of(texts));
-        await().until(() -> queue.depth("g") == 0);
+        letters.pushAll(List.of(texts));
+        await().until(() -> queue.depth("g") == 0 && letters.depth(Ack.QUEUE_MODE) == 0);
     }
 }

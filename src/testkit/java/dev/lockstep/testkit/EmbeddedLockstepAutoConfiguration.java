@@ -2,10 +2,10 @@ package dev.lockstep.testkit;
 
 import dev.lockstep.spring.LockstepAutoConfiguration;
 import dev.lockstep.spring.LockstepConnectionDetails;
-import dev.lockstep.spring.LockstepListeners;
 import dev.lockstep.spring.LockstepProperties;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -41,10 +41,9 @@ public final class EmbeddedLockstepAutoConfiguration {
     @Bean
     @Lazy
     @Fallback
-    TestedLockstep lockstepUnderTest(LockstepConnectionDetails details, LockstepProperties properties,
-                                     ObjectProvider<LockstepListeners> listeners) {
+    TestedLockstep lockstepUnderTest(LockstepConnectionDetails details, LockstepProperties properties, BeanFactory beans) {
         TestedLockstep tested = TestedLockstep.at(details.url().get(0))
-            .aroundResets(reset -> PausedListeners.during(listeners.getObject(), reset));
+            .aroundResets(reset -> PausedListeners.during(beans, reset));
         return StringUtils.hasText(properties.token()) ? tested.withToken(properties.token()) : tested;
     }
 }

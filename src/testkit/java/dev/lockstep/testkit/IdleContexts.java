@@ -1,13 +1,10 @@
 package dev.lockstep.testkit;
 
 import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.WeakHashMap;
 import org.jspecify.annotations.NullMarked;
-import org.springframework.context.SmartLifecycle;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestExecutionListener;
 
@@ -18,12 +15,12 @@ import org.springframework.test.context.TestExecutionListener;
 @NullMarked
 final class IdleContexts implements TestExecutionListener {
     private static final String LISTENERS = "lockstepListeners";
-    private static final Map<SmartLifecycle, Use> USES = new WeakHashMap<>();
+    private static final String USE = "lockstepTestUse";
 
     private static final class Use {
         /** Spring makes one of these for each test class. */
         private final Set<IdleContexts> classes = new HashSet<>();
-        private List<String> paused = List.of();
+        private Optional<Runnable> resume = Optional.empty();
     }
 
     @Override
@@ -42,31 +39,36 @@ final class IdleContexts implements TestExecutionListener {
     }
 
     private void enter(TestContext test) {
-        listenersOf(test).ifPresent(listeners -> {
-            synchronized (USES) {
-                Use use = USES.computeIfAbsent(listeners, first -> new Use());
+        useOf(test).ifPresent(use -> {
+            synchronized (use) {
                 use.classes.add(this);
-                PausedListeners.resume(listeners, use.paused);
-                use.paused = List.of();
+                use.resume.ifPresent(Runnable::run);
+                use.resume = Optional.empty();
             }
         });
     }
 
     @Override
     public void afterTestClass(TestContext test) {
-        listenersOf(test).ifPresent(listeners -> {
-            synchronized (USES) {
-                Use use = USES.computeIfAbsent(listeners, first -> new Use());
+        useOf(test).ifPresent(use -> {
+            synchronized (use) {
                 use.classes.remove(this);
-                if (use.classes.isEmpty() && listeners.isRunning()) {
-                    use.paused = PausedListeners.pause(listeners);
+                if (use.classes.isEmpty() && use.resume.isEmpty()) {
+                    use.resume = Optional.of(PausedListeners.pause(test.getApplicationContext()));
                 }
             }
         });
     }
 
-    private static Optional<SmartLifecycle> listenersOf(TestContext test) {
-        return Optional.of(test).filter(TestContext::hasApplicationContext).map(TestContext::getApplicationContext)
-            .filter(context -> context.containsBean(LISTENERS)).map(context -> context.getBean(LISTENERS, SmartLifecycle.class));
+    /** It is kept in the application, and so ends with it. */
+    private static synchronized Optional<Use> useOf(TestContext test) {
+        if (!test.hasApplicationContext() || !(test.getApplicationContext() instanceof ConfigurableApplicationContext context)
+                || !context.containsBean(LISTENERS)) {
+            return Optional.empty();
+        }
+        if (!context.containsLocalBean(USE)) {
+            context.getBeanFactory().registerSingleton(USE, new Use());
+        }
+        return Optional.of(context.getBean(USE, Use.class));
     }
 }

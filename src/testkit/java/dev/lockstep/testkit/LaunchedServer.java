@@ -95,6 +95,10 @@ final class LaunchedServer {
         if (settings.keySet().stream().noneMatch(name -> name.matches("(LOCKSTEP|QUEEN)_ENCRYPTION_KEY(_FILE)?"))) {
             environment.put("LOCKSTEP_ENCRYPTION_KEY", KEY);
         }
+        if (settings.keySet().stream().noneMatch(name -> name.matches("LOCKSTEP_RETENTION_INTERVAL_MS|RETENTION_INTERVAL"))) {
+            // a JMS queue would otherwise delete its consumed messages before a test has looked at them
+            environment.put("LOCKSTEP_RETENTION_INTERVAL_MS", Long.toString(TimeUnit.HOURS.toMillis(1)));
+        }
         try (ServerSocket http = freePort(); ServerSocket management = freePort(); ServerSocket database = freePort()) {
             port = http.getLocalPort();
             managementPort = management.getLocalPort();
