@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Signals that a listener's message has become a dead letter. After the server has stored the dead letter, the event is published on the
- * listener's thread, outside any transaction. A crash in between loses the event, but not the dead letter.
+ * listener's thread, or for JMS on a background thread, outside any transaction. A crash in between loses the event, but not the dead
+ * letter.
  *
  * @param listener the bean and the method, such as {@code shop.pay}
  * @param group empty if the listener has none

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,7 +38,7 @@ final class ListenerObserver implements ConsumerObserver {
 
     private final String listener;
     private final String group;
-    private final ListenerMethod method;
+    private final Predicate<List<Message>> fitOneCall;
     private final Supplier<ObservationRegistry> observations;
     private final ApplicationEventPublisher events;
     private final int transactionSeconds;
@@ -55,11 +56,11 @@ final class ListenerObserver implements ConsumerObserver {
     }
 
     /** @param transactionSeconds the timeout of its {@code @Transactional}; negative without one */
-    ListenerObserver(String listener, String group, ListenerMethod method, Supplier<ObservationRegistry> observations,
+    ListenerObserver(String listener, String group, Predicate<List<Message>> fitOneCall, Supplier<ObservationRegistry> observations,
                      ApplicationEventPublisher events, int transactionSeconds) {
         this.listener = listener;
         this.group = group;
-        this.method = method;
+        this.fitOneCall = fitOneCall;
         this.observations = observations;
         this.events = events;
         this.transactionSeconds = transactionSeconds;
@@ -81,7 +82,7 @@ final class ListenerObserver implements ConsumerObserver {
     @Override
     public <T> T aroundCall(List<ReceivedMessage> messages, Callable<T> handler) throws Exception {
         endCall(null);
-        if (messages.size() > 1 && !method.parameters().fitOneCall(messages.stream().map(ReceivedMessage::message).toList())) {
+        if (messages.size() > 1 && !fitOneCall.test(messages.stream().map(ReceivedMessage::message).toList())) {
             // the listener is not called for this batch
             return handler.call();
         }
@@ -171,7 +172,7 @@ final class ListenerObserver implements ConsumerObserver {
 
     /** The span of the last call has ended before the server confirms the dead letter. */
     private static void logInTrace(Message message, String line, @Nullable Throwable cause) {
-        Matcher trace = TRACEPARENT.matcher(Objects.toString(message.traceparent(), ""));
+        Matcher trace = TRACEPARENT.matcher(Objects.toString(Observations.traceparentOf(message), ""));
         boolean addsId = HAS_MDC && trace.matches() && MDC.get(TRACE_ID) == null;
         if (addsId) {
             MDC.put(TRACE_ID, trace.group(1));

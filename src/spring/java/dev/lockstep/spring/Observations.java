@@ -47,9 +47,14 @@ final class Observations {
 
     static final class Processing extends ReceiverContext<Message> {
         Processing(Message first) {
-            super((message, name) -> name.equals(TRACEPARENT) ? message.traceparent() : null, Kind.CONSUMER);
+            super((message, name) -> name.equals(TRACEPARENT) ? traceparentOf(message) : null, Kind.CONSUMER);
             setCarrier(first);
         }
+    }
+
+    /** A {@code JmsTemplate} sends its trace as a property. */
+    static @Nullable String traceparentOf(Message message) {
+        return message.traceparent() != null ? message.traceparent() : message.headers().get(TRACEPARENT);
     }
 
     /** Runs a push or sets a timer, and gives it the {@code traceparent} of its span, if it has one. */

@@ -1,5 +1,7 @@
 package dev.lockstep.jms.message;
 
+import dev.lockstep.client.ReceivedMessage;
+import dev.lockstep.step.Ack;
 import jakarta.jms.JMSException;
 import org.jspecify.annotations.NullMarked;
 
@@ -12,8 +14,11 @@ public interface JmsDelivery {
     /** Acks the message in this thread's transaction. After a rollback, this may be repeated in another. */
     void acknowledge() throws JMSException;
 
-    /** Names the cause that is recorded if the ack does not commit. */
-    void blame(Throwable failure);
+    /** The message as it is stored. */
+    ReceivedMessage received();
+
+    /** Sets the ack that is sent if the one in SQL does not commit. The action runs on another thread if that makes a dead letter. */
+    void reportAs(Ack outcome, Runnable ifDeadLetter);
 
     /** Says that no attempt counts if the ack does not commit. */
     void excuse();

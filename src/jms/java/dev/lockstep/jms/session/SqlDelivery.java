@@ -1,10 +1,12 @@
 package dev.lockstep.jms.session;
 
+import dev.lockstep.client.ReceivedMessage;
+import dev.lockstep.client.internal.SqlAcks;
 import dev.lockstep.jms.broker.Provider;
 import dev.lockstep.jms.broker.Receipt;
 import dev.lockstep.jms.broker.SqlTransaction;
 import dev.lockstep.jms.message.JmsDelivery;
-import dev.lockstep.step.AckError;
+import dev.lockstep.step.Ack;
 import jakarta.jms.JMSException;
 import java.util.List;
 import java.util.Objects;
@@ -16,13 +18,15 @@ final class SqlDelivery implements JmsDelivery {
     private final SessionWork session;
     private final Provider provider;
     private final Receipt receipt;
-    private String failure = "the transaction that received the message was rolled back";
+    private Receipt.Report report;
+    private Runnable whenSettled = () -> { };
     private boolean isExcused;
 
     SqlDelivery(SessionWork session, Receipt receipt) {
         this.session = session;
         this.provider = session.connection.provider;
         this.receipt = receipt;
+        this.report = new Receipt.Report(receipt.ack().failed("the transaction that received the message was rolled back"));
     }
 
     /** Acks the message in a transaction whose end then settles it. If the ack fails, no attempt counts. */
@@ -38,8 +42,9 @@ final class SqlDelivery implements JmsDelivery {
     }
 
     private void acknowledgeIn(SqlTransaction transaction) throws JMSException {
-        provider.run(any -> transaction.acknowledge(Objects.requireNonNull(receipt.sqlReceipt(),
-            "the server gave the message no receipt: it is too old for an ack in SQL")));
+        whenSettled.run();
+        whenSettled = receipt.beginSqlAck(provider);
+        provider.run(any -> transaction.acknowledge(popped().receipt()));
         session.tieTo(transaction);
     }
 
@@ -54,8 +59,17 @@ final class SqlDelivery implements JmsDelivery {
     }
 
     @Override
-    public void blame(Throwable cause) {
-        failure = Objects.requireNonNull(AckError.write(AckError.describe(cause), cause));
+    public ReceivedMessage received() {
+        return popped().received();
+    }
+
+    private SqlAcks.Popped popped() {
+        return Objects.requireNonNull(receipt.popped(), "the server gave the message no receipt: it is too old for an ack in SQL");
+    }
+
+    @Override
+    public void reportAs(Ack outcome, Runnable ifDeadLetter) {
+        report = new Receipt.Report(outcome, ifDeadLetter);
     }
 
     @Override
@@ -67,9 +81,21 @@ final class SqlDelivery implements JmsDelivery {
     public void end(boolean isCommitted) {
         if (isCommitted) {
             receipt.ended().accept(false);
+            whenSettled.run();
         } else {
-            session.settlements.await(session.startGivingBack(List.of(receipt),
-                isExcused ? () -> receipt.release(provider) : () -> receipt.failAfterSqlAck(provider, failure)));
+            session.settlements.await(session.startGivingBack(List.of(receipt), this::giveBack));
+        }
+    }
+
+    private void giveBack() {
+        try {
+            if (isExcused) {
+                receipt.release(provider);
+            } else {
+                receipt.report(provider, report);
+            }
+        } finally {
+            whenSettled.run();
         }
     }
 }
