@@ -9,9 +9,13 @@ import dev.lockstep.step.Step;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.LockstepArchive;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.regex.Pattern;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
@@ -40,6 +44,39 @@ class GroupChecksIT extends ConsumerFixture {
         queue.drain("first");
 
         assertEquals(List.of(3L, 0L, 0L), List.of(oldMessages("g", true), oldMessages("g", false), oldMessages("first", true)));
+    }
+
+    /** Starts each group as a Spring application does, and then once more. */
+    public static final class Service {
+        public static void main(String[] arguments) throws InterruptedException {
+            LockstepClient client = new LockstepClient(URI.create(arguments[0]));
+            for (Subscription one : List.of(Subscription.to(arguments[1], "all"),
+                    Subscription.to(arguments[1], "some").where("data = 2"))) {
+                client.registerGroup(one);
+                CountDownLatch called = new CountDownLatch(1);
+                Consumer consumer = client.consume(one, (message, delivery) -> {
+                    called.countDown();
+                    return new Step();
+                });
+                called.await();
+                consumer.close();
+                client.registerGroup(one);
+            }
+        }
+    }
+
+    /** In a JVM of its own, because JBoss Modules swallows the log of the tests. */
+    @Test
+    void aNewGroupLogsOnceHowManyOldMessagesItGets() throws IOException {
+        queue.pushAll(List.of(1, 2));
+        queue.drain("first");
+
+        Process service = new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "-cp", ConsumerTest.classPathOfService(),
+            Service.class.getName(), Gateway.SERVER.toString(), queue.name()).redirectErrorStream(true).start();
+
+        String log = new String(service.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(List.of("all", "some"), Pattern.compile("new group (\\w+) .* up to 2 messages that others have read.*fromNow")
+            .matcher(log).results().map(line -> line.group(1)).toList(), log);
     }
 
     @Test

@@ -201,23 +201,6 @@ class SpringConventionsIT extends OnSharedServer {
     }
 
     @SpringTest
-    void aNewGroupLogsOnceHowManyOldMessagesItGets() {
-        queue.pushAll(List.of(1, 2));
-        queue.drain("first");
-        Map.of("all", "", "some", "data = 2").forEach((group, where) -> {
-            try (Output output = new Output()) {
-                for (int start = 0; start < 2; start++) {
-                    try (ConfigurableApplicationContext context = application.with("group", group).with("where", where)
-                            .start(Filtered.class)) {
-                        await().until(() -> queue.depth(group) == 0);
-                    }
-                }
-                assertEquals(1, output.linesWith("gets up to 2 messages that others have read. A group with fromNow").size());
-            }
-        });
-    }
-
-    @SpringTest
     void headersAreConvertedToParameters() {
         queue.push("a", "headers", Map.of("region", "north", "size", "3", "note", "#{1}", "day", "MONDAY"));
         queue.push("b", "headers", Map.of("region", "south"));
