@@ -23,6 +23,7 @@ import org.junit.platform.suite.api.Suite;
     "dev.lockstep.spring.SpringHibernateIT",
     "dev.lockstep.spring.SpringHintIT",
     "dev.lockstep.spring.SpringInterruptIT",
+    "dev.lockstep.spring.SpringIsolationIT",
     "dev.lockstep.spring.SpringJmsCrashIT",
     "dev.lockstep.spring.SpringJmsListenersIT",
     "dev.lockstep.spring.SpringJmsSessionsIT",

@@ -10,8 +10,8 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.BeanCurrentlyInCreationException;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.boot.sql.init.dependency.DatabaseInitializerDetector;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.support.SpringFactoriesLoader;
@@ -20,7 +20,7 @@ import org.springframework.transaction.TransactionExecutionListener;
 
 /** Declares the queues before the first bean that may push, and reports listeners that are created too late to be found. */
 @NullMarked
-final class BeanHooks implements BeanPostProcessor {
+final class BeanHooks implements SmartInstantiationAwareBeanPostProcessor {
     private static final Log LOG = LogFactory.getLog(BeanHooks.class);
 
     private final ConfigurableListableBeanFactory factory;
@@ -68,8 +68,16 @@ final class BeanHooks implements BeanPostProcessor {
         }
     }
 
+    /** The proxy of a bean with a circular reference passes only here. */
+    @Override
+    public Object getEarlyBeanReference(Object bean, String name) {
+        ImplicitIsolation.advise(bean);
+        return bean;
+    }
+
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
+        ImplicitIsolation.advise(bean);
         if (bean instanceof ConfigurableTransactionManager manager) {
             if (!manager.getTransactionExecutionListeners().isEmpty()) {
                 addListener(manager, CommitCheck.AFTER_LISTENERS);

@@ -22,6 +22,9 @@ import org.springframework.util.StringUtils;
 /** Reads the {@code @Transactional} of a listener, which chooses the isolation, the timeout and the manager of its transactions. */
 @NullMarked
 record ListenerTransactions(ConfigurableListableBeanFactory beans) {
+    /** Stands for the missing {@code @Transactional} of a listener. */
+    static final TransactionAttribute UNDECLARED = new DefaultTransactionAttribute();
+
     /** With any other propagation, a listener's work would not be in the transaction of its ack. */
     private static final Set<Integer> JOINING = Set.of(TransactionDefinition.PROPAGATION_REQUIRED,
         TransactionDefinition.PROPAGATION_SUPPORTS, TransactionDefinition.PROPAGATION_MANDATORY);
@@ -29,10 +32,11 @@ record ListenerTransactions(ConfigurableListableBeanFactory beans) {
     TransactionAttribute declaredBy(Class<?> type, Method method) {
         AnnotationTransactionAttributeSource annotations = new AnnotationTransactionAttributeSource(false);
         annotations.setEmbeddedValueResolver(new AttributeResolver(beans)::resolve);
-        return Objects.requireNonNullElseGet(annotations.getTransactionAttribute(method, type), DefaultTransactionAttribute::new);
+        return Objects.requireNonNullElse(annotations.getTransactionAttribute(method, type), UNDECLARED);
     }
 
     /** Throws an {@link IllegalArgumentException} if the listener's work would not commit with its ack. */
+    @SuppressWarnings("ReferenceEquality") // a plain @Transactional equals UNDECLARED
     SpringTransactor transactor(String name, TransactionAttribute asked, Supplier<SqlPushes> sql,
                                 List<ListenerInterceptor<?>> interceptors) {
         Assert.isTrue(JOINING.contains(asked.getPropagationBehavior()),
@@ -44,7 +48,7 @@ record ListenerTransactions(ConfigurableListableBeanFactory beans) {
         PlatformTransactionManager manager = StringUtils.hasText(asked.getQualifier())
             ? BeanFactoryAnnotationUtils.qualifiedBeanOfType(beans, PlatformTransactionManager.class, asked.getQualifier())
             : defaultManager();
-        return new SpringTransactor(manager, definition, sql.get(), interceptors);
+        return new SpringTransactor(manager, definition, sql.get(), interceptors, asked == UNDECLARED);
     }
 
     /** The only or the primary manager, or else the one that {@code @Transactional} uses. */

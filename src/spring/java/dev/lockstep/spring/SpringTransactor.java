@@ -24,6 +24,7 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -89,17 +90,20 @@ final class SpringTransactor implements Transactor {
     }
 
     private final PlatformTransactionManager manager;
-    private final TransactionDefinition definition;
     private final SqlPushes sql;
     private final List<ListenerInterceptor<?>> interceptors;
     private final boolean isJdbc;
+    private final boolean isImplicit;
+    private volatile TransactionDefinition definition;
 
+    /** @param isImplicit whether the listener has declared no transaction, so that the methods that it calls choose the isolation */
     SpringTransactor(PlatformTransactionManager manager, TransactionDefinition definition, SqlPushes sql,
-                     List<ListenerInterceptor<?>> interceptors) {
+                     List<ListenerInterceptor<?>> interceptors, boolean isImplicit) {
         this.manager = manager;
         this.definition = definition;
         this.sql = sql;
         this.interceptors = interceptors;
+        this.isImplicit = isImplicit;
         this.isJdbc = DataSourceTransactionManager.class.isAssignableFrom(AopProxyUtils.ultimateTargetClass(manager));
     }
 
@@ -125,10 +129,14 @@ final class SpringTransactor implements Transactor {
     void transactCall(Work work, InterceptorScope scope) throws Exception {
         try (AdviceGuard guard = AdviceGuard.open()) {
             while (true) {
+                ImplicitIsolation isolation = new ImplicitIsolation(definition, sql.database());
                 try {
-                    transactOnce(work, scope);
+                    transactOnce(work, scope, isolation);
                     return;
                 } catch (Throwable failure) {
+                    raiseIsolation(isolation.wanted());
+                    // before a replay, in which a fallback would settle the message
+                    isolation.requireKept();
                     if (!guard.prepareReplay() || !work.mayRepeatAfter(failure)) {
                         throw failure;
                     }
@@ -137,9 +145,17 @@ final class SpringTransactor implements Transactor {
         }
     }
 
+    private synchronized void raiseIsolation(int level) {
+        if (level > definition.getIsolationLevel()) {
+            DefaultTransactionDefinition stricter = new DefaultTransactionDefinition(definition);
+            stricter.setIsolationLevel(level);
+            definition = stricter;
+        }
+    }
+
     private void checkDatabase(Work check) throws Exception {
         try {
-            transactOnce(check, new InterceptorScope());
+            transactOnce(check, new InterceptorScope(), new ImplicitIsolation(definition, sql.database()));
         } catch (CannotCreateTransactionException e) {
             if (interceptors.isEmpty()) {
                 throw e;
@@ -149,11 +165,11 @@ final class SpringTransactor implements Transactor {
         }
     }
 
-    private void transactOnce(Work work, InterceptorScope scope) throws Exception {
+    private void transactOnce(Work work, InterceptorScope scope, ImplicitIsolation isolation) throws Exception {
         TransactionStatus status = manager.getTransaction(definition);
         Outcome outcome = new Outcome();
         try {
-            run(work, new ListTransaction(sql.database(), isJdbc, scope), outcome);
+            run(work, new ListTransaction(sql.database(), isJdbc, scope), outcome, isolation);
         } catch (Throwable failure) {
             rollBack(status, failure);
             throw failure;
@@ -172,12 +188,15 @@ final class SpringTransactor implements Transactor {
         }
     }
 
-    private void run(Work work, ListTransaction list, Outcome outcome) throws Exception {
+    private void run(Work work, ListTransaction list, Outcome outcome, ImplicitIsolation isolation) throws Exception {
         if (!sql.context().hasManager()) {
             throw new IllegalTransactionStateException("the transaction manager of " + definition.getName() + " does not manage the data"
                 + " source of the LockstepTemplate. Name one that does, with @Transactional(transactionManager = …)");
         }
         TransactionSynchronizationManager.registerSynchronization(outcome);
+        if (isImplicit) {
+            isolation.watch();
+        }
         Connection connection = DataSourceUtils.getConnection(sql.database());
         outcome.connection = connection;
         try {
@@ -185,7 +204,10 @@ final class SpringTransactor implements Transactor {
             outcome.check = check;
             Ending ending = work.begin(connection, list);
             outcome.ending = ending;
-            check.endWith(() -> allowCommit(ending, outcome));
+            check.endWith(() -> {
+                isolation.requireKept();
+                allowCommit(ending, outcome);
+            });
         } catch (Throwable failure) {
             if (TransactionSynchronizationManager.isSynchronizationActive()) {
                 TransactionSynchronizationManager.registerSynchronization(new Unlocking(connection));

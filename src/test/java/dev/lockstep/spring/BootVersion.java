@@ -1,5 +1,7 @@
 package dev.lockstep.spring;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import dev.lockstep.client.LockstepClient;
 import dev.lockstep.jms.LockstepConnectionFactory;
 import dev.lockstep.run.LocalPostgres;
@@ -23,8 +25,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 import org.awaitility.Awaitility;
 
 /**
@@ -80,6 +84,18 @@ enum BootVersion {
     @SuppressWarnings("unchecked")
     static void addToClassPath(Path folder) throws IOException {
         ((Consumer<URL>) BootVersion.class.getClassLoader()).accept(folder.toUri().toURL());
+    }
+
+    /** Compiles a class of {@code src/test/resources/spring} for the Spring Boot of the calling test. */
+    static Class<?> compile(String name, UnaryOperator<String> edit) throws IOException, ClassNotFoundException {
+        String file = name.substring(name.lastIndexOf('.') + 1) + ".java";
+        String source = Files.readString(Path.of(System.getProperty("test.project.directory"), "src/test/resources/spring", file));
+        Path folder = Files.createTempDirectory(Path.of(System.getProperty("test.build.directory")), "compiled");
+        Path edited = Files.writeString(folder.resolve(file), edit.apply(source));
+        assertEquals(0, ToolProvider.getSystemJavaCompiler()
+            .run(null, null, null, "-proc:none", "-cp", classPath(), "-d", folder.toString(), edited.toString()));
+        addToClassPath(folder);
+        return Class.forName(name);
     }
 
     /** The class path of the calling test. */

@@ -4,11 +4,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.lockstep.testing.TestQueue;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.function.IntSupplier;
-import javax.tools.ToolProvider;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.SpringVersion;
 
@@ -29,16 +26,8 @@ class SpringRetriedIT extends OnSharedServer {
 
     /** The example is written for Spring 7. Spring Boot 3.5 has the annotations in Spring Retry. */
     private static Class<?> compiledExample() throws Exception {
-        String source = Files.readString(
-            Path.of(System.getProperty("test.project.directory"), "src/test/resources/spring/RetriedTransfers.java"));
-        if (SpringVersion.getVersion().startsWith("6.")) {
-            source = source.replace("resilience", "retry").replace("EnableResilientMethods", "EnableRetry").replace("includes", "retryFor");
-        }
-        Path folder = Files.createTempDirectory(Path.of(System.getProperty("test.build.directory")), "retried");
-        Path file = Files.writeString(folder.resolve("RetriedTransfers.java"), source);
-        assertEquals(0, ToolProvider.getSystemJavaCompiler()
-            .run(null, null, null, "-proc:none", "-cp", BootVersion.classPath(), "-d", folder.toString(), file.toString()));
-        BootVersion.addToClassPath(folder);
-        return Class.forName("dev.lockstep.spring.retried.RetriedTransfers");
+        return BootVersion.compile("dev.lockstep.spring.retried.RetriedTransfers", source -> SpringVersion.getVersion().startsWith("6.")
+            ? source.replace("resilience", "retry").replace("EnableResilientMethods", "EnableRetry").replace("includes", "retryFor")
+            : source);
     }
 }
