@@ -132,6 +132,8 @@ record JmsCalls(String name, Object listener, BooleanSupplier accepts, SpringTra
                 LOG.warn(reason);
                 throw new UnexpectedRollbackException(reason);
             }
+            // for what the listener has received through its session, which the container would ack after the commit
+            message.acknowledge();
         }
 
         @Override

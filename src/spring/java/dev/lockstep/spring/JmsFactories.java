@@ -11,6 +11,7 @@ import dev.lockstep.queues.Queues;
 import jakarta.jms.ConnectionFactory;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -40,6 +41,11 @@ final class JmsFactories implements BeanPostProcessor {
         @Override
         public Optional<SqlTransaction> sqlTransaction() {
             return starter.isRecording() ? Optional.empty() : JmsTransaction.current(starter.sql(), starter.acks());
+        }
+
+        @Override
+        public Set<Object> transactionNotes() {
+            return starter.isRecording() ? Transport.super.transactionNotes() : JmsTransaction.notes(starter.sql());
         }
     }
 

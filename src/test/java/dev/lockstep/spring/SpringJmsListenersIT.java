@@ -2,6 +2,7 @@ package dev.lockstep.spring;
 
 import static dev.lockstep.spring.Application.assertSays;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +14,7 @@ import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import jakarta.jms.ConnectionFactory;
+import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
 import java.io.IOException;
 import java.time.Duration;
@@ -51,6 +53,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Each call of a {@code @JmsListener} is one transaction. */
@@ -94,6 +97,17 @@ class SpringJmsListenersIT extends OnSharedServer {
                 }
             } else if (script.equals("catch")) {
                 assertThrows(IllegalStateException.class, service::fail);
+            } else if (script.startsWith("fetch")) {
+                try (MessageConsumer consumer = session.createConsumer(session.createQueue(jobs + "-parts"))) {
+                    calls.add(consumer.receive(60_000).getBody(String.class));
+                }
+                TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                    @Override
+                    public void afterCommit() {
+                        // as a crash would, this gives back what the transaction has not acked
+                        assertDoesNotThrow(session::recover);
+                    }
+                });
             } else if (script.equals("isolation")) {
                 return jdbc.queryForObject("show transaction_isolation", String.class);
             } else if (script.equals("slow")) {
@@ -181,7 +195,12 @@ class SpringJmsListenersIT extends OnSharedServer {
             DefaultJmsListenerContainerFactory polling = new DefaultJmsListenerContainerFactory();
             AbstractJmsListenerContainerFactory<?> containers = kind.equals("simple") ? new SimpleJmsListenerContainerFactory() : polling;
             containers.setConnectionFactory(factory);
-            containers.setErrorHandler(handled::add);
+            containers.setErrorHandler(failure -> {
+                handled.add(failure);
+                if (kind.equals("reporting")) {
+                    context.getBean(JmsTemplate.class).convertAndSend(context.getEnvironment().getProperty("replies"), "report");
+                }
+            });
             containers.setSessionAcknowledgeMode(kind.equals("client") ? Session.CLIENT_ACKNOWLEDGE : Session.AUTO_ACKNOWLEDGE);
             if (kind.equals("database")) {
                 polling.setTransactionManager(database);
@@ -263,6 +282,25 @@ class SpringJmsListenersIT extends OnSharedServer {
                     .count(), kind);
                 assertSays("no stamps", context.getBean(Containers.class).handled.get(0));
             }
+        }
+    }
+
+    @SpringTest
+    void whatAnErrorHandlerSendsSurvivesTheNextFailure() {
+        try (ConfigurableApplicationContext context =
+                application(2).with("container", "reporting").start(Plain.class, Service.class, Containers.class)) {
+            assertEquals(List.of("report", "report", "report", "sent ok", "reply ok"), run("always", "ok"));
+            assertEquals(3, context.getBean(Containers.class).handled.size());
+        }
+    }
+
+    @SpringTest
+    void whatAListenerReceivesThroughItsSessionCommitsWithIt() {
+        try (ConfigurableApplicationContext context =
+                application(0).with("container", "auto").start(Plain.class, Service.class, Containers.class)) {
+            List.of("first", "second").forEach(part -> context.getBean(JmsTemplate.class).convertAndSend(jobs.name() + "-parts", part));
+            run("fetch", "fetch again");
+            assertEquals(List.of("fetch 1", "first", "fetch again 1", "second"), context.getBean(Plain.class).calls());
         }
     }
 

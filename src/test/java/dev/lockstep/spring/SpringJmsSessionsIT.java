@@ -4,6 +4,7 @@ import static dev.lockstep.spring.Application.assertSays;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,12 +18,14 @@ import dev.lockstep.testing.TestQueue;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.DeliveryMode;
+import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import java.io.Serializable;
+import java.lang.reflect.Method;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,7 +33,9 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -42,6 +47,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.jms.JmsException;
 import org.springframework.jms.core.JmsTemplate;
+import org.springframework.jms.core.MessageCreator;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
@@ -318,9 +324,118 @@ class SpringJmsSessionsIT extends OnSharedServer {
         });
     }
 
+    private void request(Session session, Destination replyTo, String text) throws JMSException {
+        Message request = session.createTextMessage(text);
+        request.setJMSReplyTo(replyTo);
+        session.createProducer(session.createQueue(queue)).send(request);
+    }
+
+    private void answerRequests() throws JMSException {
+        Session server = connection.createSession();
+        server.createConsumer(server.createQueue(queue)).setMessageListener(request -> reply(server, request));
+    }
+
+    @SpringTest
+    void aRequestJoinsIfItsSenderDoesNotWait() throws Exception {
+        run(none -> {
+            Session session = connection.createSession();
+            Destination temporary = session.createTemporaryQueue();
+            connection.createSession().createConsumer(temporary);
+            Destination fixed = session.createQueue(queue + "-replies");
+            session.createConsumer(fixed);
+            for (Destination replyTo : List.of(temporary, fixed)) {
+                rollBack(status -> request(session, replyTo, "undone"));
+                commit(status -> request(session, replyTo, "kept"));
+            }
+            assertEquals(List.of("kept", "kept"), drain());
+        });
+    }
+
+    @SpringTest
+    void aSenderThatWaitsGetsItsReplyAtAnyIsolation() throws Exception {
+        run(none -> {
+            answerRequests();
+            TransactionTemplate strict = transactions();
+            strict.setIsolationLevel(TransactionDefinition.ISOLATION_SERIALIZABLE);
+            in(strict, status -> {
+                insert("first");
+                insert(jms.sendAndReceive(queue, session -> session.createTextMessage("?")).getBody(String.class));
+            });
+            assertEquals(List.of("!", "first"), Row.names().stream().sorted().toList());
+            for (int mode : List.of(Session.AUTO_ACKNOWLEDGE, Session.CLIENT_ACKNOWLEDGE)) {
+                Session session = connection.createSession(mode);
+                Destination earlier = session.createTemporaryQueue();
+                MessageConsumer waiting = session.createConsumer(earlier);
+                Work asking = status -> {
+                    insert("asked " + UUID.randomUUID());
+                    request(session, earlier, "?");
+                    waiting.receive(60_000).acknowledge();
+                    Destination created = session.createTemporaryQueue();
+                    request(session, created, "?");
+                    session.createConsumer(created).receive(60_000).acknowledge();
+                    insert("answered " + UUID.randomUUID());
+                };
+                in(strict, asking);
+                commit(finished -> afterCompletion(() -> commit(asking)));
+            }
+            assertEquals(4, Row.names().stream().filter(name -> name.startsWith("answered")).count());
+        });
+    }
+
+    /** Fails if Spring renames {@code JmsTemplate.doSendAndReceive}. Only Spring 7 takes a fixed reply queue. */
+    @SpringTest(BootVersion.FOUR)
+    void sendAndReceiveGetsItsReplyFromAFixedQueue() throws Exception {
+        run(none -> {
+            answerRequests();
+            Method ask = JmsTemplate.class.getMethod("sendAndReceive", String.class, String.class, MessageCreator.class);
+            MessageCreator question = session -> session.createTextMessage("?");
+            commit(status -> insert(((Message) ask.invoke(jms, queue, queue + "-replies", question)).getBody(String.class)));
+            assertEquals(List.of("!"), Row.names());
+        });
+    }
+
+    @SpringTest
+    void waitingForTheReplyToARequestThatHasJoinedThrows() throws Exception {
+        run(none -> {
+            answerRequests();
+            Session session = connection.createSession();
+            Destination replies = session.createQueue(queue + "-replies");
+            MessageConsumer waiting = session.createConsumer(replies);
+            for (long timeout : List.of(1L, 10_000L)) {
+                rollBack(status -> {
+                    assertNull(waiting.receive(1));
+                    request(session, replies, "?");
+                    JMSException refusal = assertThrows(JMSException.class, () -> waiting.receive(timeout));
+                    assertSays("sendAndReceive", refusal);
+                    assertSays("NOT_SUPPORTED", refusal);
+                });
+            }
+            commit(status -> request(session, replies, "?"));
+            commit(status -> insert(waiting.receive(60_000).getBody(String.class)));
+            assertEquals(List.of("!"), Row.names());
+        });
+    }
+
+    @SpringTest
+    void underAutosaveACaughtFailedSendRollsTheRowsBack() throws Exception {
+        run(new Application().withJms().with("spring.datasource.hikari.data-source-properties.autosave", "always"), none -> {
+            commit(status -> {
+                insert("kept");
+                jms.convertAndSend(queue, "kept");
+            });
+            assertThrows(UnexpectedRollbackException.class, () -> commit(status -> {
+                insert("without its message");
+                assertThrows(JmsException.class, () -> jms.convertAndSend(queue, new byte[790_000]));
+            }));
+            assertEquals(List.of(List.of("kept"), List.of("kept")), List.of(Row.names(), drain()));
+        });
+    }
+
     private static void reply(Session session, Message request) {
         try {
-            session.createProducer(request.getJMSReplyTo()).send(session.createTextMessage("!"));
+            Message reply = session.createTextMessage("!");
+            reply.setJMSCorrelationID(Objects.requireNonNullElse(request.getJMSCorrelationID(), request.getJMSMessageID()));
+            session.createProducer(request.getJMSReplyTo()).send(reply);
         } catch (JMSException e) {
             throw new IllegalStateException(e);
         }

@@ -19,6 +19,9 @@ public interface SqlTransaction {
     /** Tells the callback, at the end of the transaction, whether the work so far has committed. */
     void whenEnded(Consumer<Boolean> callback);
 
+    /** Whether the framework's call on this thread sends a request, and waits for its reply. */
+    boolean isInSendAndReceive();
+
     /** Keeps the transaction from committing if this flag is set by then. */
     void rollBackIf(AtomicBoolean isUndone);
 }

@@ -161,13 +161,13 @@ public final class JmsSession extends SessionMessages implements QueueSession, T
     @Override
     public TemporaryQueue createTemporaryQueue() throws JMSException {
         requireFor(Queue.class);
-        return (TemporaryQueue) connection.createTemporary(false);
+        return (TemporaryQueue) work.requests.noteCreated(connection.createTemporary(false));
     }
 
     @Override
     public TemporaryTopic createTemporaryTopic() throws JMSException {
         requireFor(Topic.class);
-        return (TemporaryTopic) connection.createTemporary(true);
+        return (TemporaryTopic) work.requests.noteCreated(connection.createTemporary(true));
     }
 
     private JmsProducer producer(@Nullable Destination destination) throws JMSException {
