@@ -56,6 +56,14 @@
         <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-micrometer-tracing-opentelemetry</artifactId></dependency>
       </dependencies>
     </profile>
+    <!-- with THREE: the clients of other brokers -->
+    <profile>
+      <id>BROKERS</id>
+      <dependencies>
+        <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-activemq</artifactId></dependency>
+        <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-artemis</artifactId></dependency>
+      </dependencies>
+    </profile>
     <!-- with THREE: programs that tests run -->
     <profile>
       <id>TOOLS</id>

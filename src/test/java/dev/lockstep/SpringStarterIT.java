@@ -24,6 +24,7 @@ import org.junit.platform.suite.api.Suite;
     "dev.lockstep.spring.SpringHintIT",
     "dev.lockstep.spring.SpringInterruptIT",
     "dev.lockstep.spring.SpringIsolationIT",
+    "dev.lockstep.spring.SpringJmsContainersIT",
     "dev.lockstep.spring.SpringJmsCrashIT",
     "dev.lockstep.spring.SpringJmsListenersIT",
     "dev.lockstep.spring.SpringJmsSessionsIT",

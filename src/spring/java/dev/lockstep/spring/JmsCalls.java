@@ -27,8 +27,8 @@ record JmsCalls(String name, Object listener, BooleanSupplier accepts, SpringTra
     private static final Log LOG = LogFactory.getLog(JmsCalls.class);
 
     /** Also takes over the rejection of messages during a stop, because the container's rollback would count as an attempt. */
-    static void install(String name, AbstractMessageListenerContainer container, SpringTransactor transactions, SqlPushes sql) {
-        boolean acceptsWhileStopping = container.isAcceptMessagesWhileStopping();
+    static void install(String name, AbstractMessageListenerContainer container, boolean acceptsWhileStopping,
+                        SpringTransactor transactions, SqlPushes sql) {
         container.setAcceptMessagesWhileStopping(true);
         container.setMessageListener(new JmsCalls(name, Objects.requireNonNull(container.getMessageListener()),
             () -> acceptsWhileStopping || container.isRunning(), transactions, sql));

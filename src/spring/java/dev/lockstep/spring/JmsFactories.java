@@ -13,15 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.jms.config.JmsListenerEndpointRegistry;
 import org.springframework.util.Assert;
-import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Makes each {@code LockstepConnectionFactory} bean join the application's transactions. Without a server, it records the sends. */
@@ -31,6 +27,7 @@ final class JmsFactories implements BeanPostProcessor {
     private final Supplier<SqlPushes> sql;
     private final Supplier<SqlAcks> acks;
     private final boolean isRecording;
+    private volatile Runnable beforeDeliveries = () -> { };
 
     private record Joining(Transport remote, JmsFactories starter) implements Transport {
         @Override
@@ -47,6 +44,11 @@ final class JmsFactories implements BeanPostProcessor {
         public Set<Object> transactionNotes() {
             return starter.isRecording() ? Transport.super.transactionNotes() : JmsTransaction.notes(starter.sql());
         }
+
+        @Override
+        public void beforeDeliveries() {
+            starter.beforeDeliveries.run();
+        }
     }
 
     JmsFactories(ConfigurableListableBeanFactory beans) {
@@ -54,6 +56,10 @@ final class JmsFactories implements BeanPostProcessor {
         this.sql = SingletonSupplier.of(() -> beans.getBean(LockstepTemplate.class).sql());
         this.acks = SingletonSupplier.of(() -> (SqlAcks) beans.getBean(LockstepClient.class).queues());
         this.isRecording = LockstepRecording.isIn(beans);
+    }
+
+    void beforeDeliveries(Runnable action) {
+        beforeDeliveries = action;
     }
 
     boolean isRecording() {
@@ -73,26 +79,17 @@ final class JmsFactories implements BeanPostProcessor {
         return bean instanceof RemoteFactory factory ? RemoteFactories.decorate(factory, remote -> new Joining(remote, this)) : bean;
     }
 
-    /** Lockstep's factory behind Spring's wrappers and pooled-jms, if there is one. */
-    static Optional<RemoteFactory> unwrap(@Nullable Object factory) {
-        if (factory == null || factory instanceof RemoteFactory) {
-            return Optional.ofNullable((RemoteFactory) factory);
-        }
-        return Stream.of("getTargetConnectionFactory", "getConnectionFactory")
-            .flatMap(getter -> Stream.ofNullable(ClassUtils.getMethodIfAvailable(factory.getClass(), getter)))
-            .flatMap(getter -> unwrap(ReflectionUtils.invokeMethod(getter, factory)).stream()).findFirst();
-    }
-
     /** Throws an {@link IllegalArgumentException} for a factory that the starter could not reach. */
-    static void requireJoining(RemoteFactory factory) {
-        Assert.isTrue(RemoteFactories.transportOf(factory) instanceof Joining,
+    static void requireJoining(Transport ofFactory) {
+        Assert.isTrue(ofFactory instanceof Joining,
             "a LockstepConnectionFactory is no bean, so it joins no transaction. Make it a bean of its own");
     }
 
     /** Refuses an application whose sends or listeners could not commit with its rows. */
     void check() {
         try {
-            List<RemoteFactory> own = beans.getBeanProvider(ConnectionFactory.class).stream().flatMap(one -> unwrap(one).stream()).toList();
+            List<Transport> own = beans.getBeanProvider(ConnectionFactory.class).stream()
+                .flatMap(one -> new FactoryLookup(beans).find(one, Optional.empty()).stream()).toList();
             Assert.isTrue(!own.isEmpty(), "no bean is a LockstepConnectionFactory. Remove your ConnectionFactory bean, or define one");
             own.forEach(JmsFactories::requireJoining);
             Assert.isTrue(beans.getBeanProvider(JmsListenerEndpointRegistry.class).stream().allMatch(JmsListeners.class::isInstance),

@@ -112,15 +112,24 @@ enum BootVersion {
 
     /** Runs a public class as an application that lacks these libraries. */
     static void runWithout(String libraries, Class<? extends Runnable> type) throws Exception {
+        runOn(classPathWithout(libraries), type);
+    }
+
+    /** Runs a public class as an application that also has the libraries of these profiles of the POM. */
+    static void runWith(String profiles, Class<? extends Runnable> type) throws Exception {
+        runOn(List.of((classPath() + File.pathSeparator + resolve(profiles)).split(File.pathSeparator)), type);
+    }
+
+    private static void runOn(List<String> jars, Class<? extends Runnable> type) throws Exception {
         List<URL> path = new ArrayList<>();
-        for (String jar : classPathWithout(libraries)) {
+        for (String jar : jars) {
             path.add(Path.of(jar).toUri().toURL());
         }
         ClassLoader before = Thread.currentThread().getContextClassLoader();
-        Loader smaller = new Loader("without " + libraries, path.toArray(URL[]::new));
-        Thread.currentThread().setContextClassLoader(smaller);
+        Loader other = new Loader(type.getSimpleName(), path.toArray(URL[]::new));
+        Thread.currentThread().setContextClassLoader(other);
         try {
-            ((Runnable) smaller.loadClass(type.getName()).getConstructor().newInstance()).run();
+            ((Runnable) other.loadClass(type.getName()).getConstructor().newInstance()).run();
         } finally {
             Thread.currentThread().setContextClassLoader(before);
         }

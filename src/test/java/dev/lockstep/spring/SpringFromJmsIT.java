@@ -83,7 +83,8 @@ class SpringFromJmsIT extends OnSharedServer {
     @SpringTest
     void listenersReadWhatAJmsTemplateSends() {
         try (ConfigurableApplicationContext context = new Application().using("Jackson").with("orders", orders.name())
-                .with("texts", texts.name()).start(Managers.class, Choice.class, Listeners.class)) {
+                .with("texts", texts.name()).with("lockstep.jms.transactional", false)
+                .start(Managers.class, Choice.class, Listeners.class)) {
             JmsTemplate jms = new JmsTemplate(context.getBean(ConnectionFactory.class));
             List<Object> got = context.getBean(Listeners.class).got;
             send(jms, orders, PEN.replace("pen", "caf\u00e9").getBytes(StandardCharsets.UTF_8), Map.of("depotId", "north", "Weight", 5L));

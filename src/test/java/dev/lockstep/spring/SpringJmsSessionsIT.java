@@ -165,8 +165,8 @@ class SpringJmsSessionsIT extends OnSharedServer {
     }
 
     @SpringTest
-    void withoutThePropertyNothingJoins() throws Exception {
-        run(new Application().withJms().without("lockstep.jms.transactional").initializedBy(starting -> starting.getBeanFactory()
+    void withFalseNothingJoins() throws Exception {
+        run(new Application().withJms().with("lockstep.jms.transactional", false).initializedBy(starting -> starting.getBeanFactory()
             .registerSingleton("factory", new LockstepConnectionFactory(new LockstepClient(URI.create(Application.SERVER))))), none -> {
                 rollBack(status -> jms.convertAndSend(queue, "sent"));
                 assertEquals(List.of("sent"), drain());

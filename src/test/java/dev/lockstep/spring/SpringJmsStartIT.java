@@ -128,6 +128,17 @@ class SpringJmsStartIT extends OnSharedServer {
         }
     }
 
+    public static class BesideOtherBrokers implements Runnable {
+        @Override
+        public void run() {
+            new Application().withJms().using("ActiveMQ").assertRefused("Remove spring-boot-starter-activemq");
+            new Application().withJms().using("Artemis").assertRefused("Remove spring-boot-starter-artemis");
+            // without their auto-configurations, or with a factory that the application has chosen, nothing is replaced
+            new Application().withJms().start().close();
+            new Application().withJms().using("ActiveMQ", "Artemis").start(OwnFactory.class).close();
+        }
+    }
+
     private final TestDatabase database = TestDatabase.ofTestServer();
     private final String queue = Broker.unique("jms");
 
@@ -165,6 +176,32 @@ class SpringJmsStartIT extends OnSharedServer {
                 }
             });
         }
+    }
+
+    @SpringTest
+    void thePropertyIsReadAsAnyBoolean() {
+        for (String value : List.of("true ", "on")) {
+            try (ConfigurableApplicationContext context = application().with("lockstep.jms.transactional", value).start(Listener.class)) {
+                sendTwo(context);
+                await().until(() -> context.getBean(Listener.class).got.equals(List.of("kept true")));
+            }
+        }
+        try (ConfigurableApplicationContext context = application().with("lockstep.jms.transactional", "false ").start()) {
+            assertFalse(context.containsBean("jmsConnectionFactory"));
+        }
+    }
+
+    @SpringTest
+    void thePropertyHasNoDefaultWhereThatWouldBeADualWrite() {
+        Application unset = application().without("lockstep.jms.transactional");
+        unset.assertRefused("With true, JMS sends and acks commit with your rows", OwnFactory.class);
+        unset.start(ForeignFactory.class).close();
+        unset.withoutDatabase().start(OwnFactory.class).close();
+    }
+
+    @SpringTest(BootVersion.THREE)
+    void theFactoryOfAnotherBrokerIsNotReplaced() throws Exception {
+        BootVersion.runWith("THREE,BROKERS", BesideOtherBrokers.class);
     }
 
     @SpringTest

@@ -1,12 +1,23 @@
 package dev.lockstep.jms.context;
 
 import dev.lockstep.jms.broker.Transport;
+import dev.lockstep.jms.session.JmsMetaData;
+import jakarta.jms.Connection;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** What the Spring starter does with a factory. It is here so that it is no part of the factory's own API. */
 @NullMarked
 public final class RemoteFactories {
+    /** Set while this thread probes. It collects the answer. */
+    private static final ThreadLocal<@Nullable List<Transport>> PROBE = new ThreadLocal<>();
+
     private RemoteFactories() {
     }
 
@@ -16,5 +27,28 @@ public final class RemoteFactories {
 
     public static Transport transportOf(RemoteFactory factory) {
         return factory.transport();
+    }
+
+    /** Asks a wrapper for a connection, to learn which of our factories is behind it. That one does not call its server. */
+    public static Optional<Transport> probe(ConnectionFactory wrapper) {
+        List<Transport> answers = new ArrayList<>();
+        PROBE.set(answers);
+        // only a cache or a pool returns one of ours
+        try (Connection connection = wrapper.createConnection()) {
+            return connection.getMetaData() instanceof JmsMetaData own ? Optional.of(own.transport()) : Optional.empty();
+        } catch (JMSException | RuntimeException e) {
+            return answers.stream().findFirst();
+        } finally {
+            PROBE.remove();
+        }
+    }
+
+    /** Throws during a {@link #probe}, so that no wrapper keeps the connection, or sets its client id. */
+    public static void answerProbe(RemoteFactory factory) throws JMSException {
+        List<Transport> answers = PROBE.get();
+        if (answers != null) {
+            answers.add(factory.transport());
+            throw new JMSException("no connection is opened: Lockstep has only looked for its own factory");
+        }
     }
 }

@@ -140,6 +140,7 @@ public final class JmsConnection implements QueueConnection, TopicConnection {
     @Override
     public void start() throws JMSException {
         use();
+        state.beforeDeliveries();
         state.gate.start();
     }
 

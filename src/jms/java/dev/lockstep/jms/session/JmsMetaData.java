@@ -1,6 +1,7 @@
 package dev.lockstep.jms.session;
 
 import dev.lockstep.jms.broker.Provider;
+import dev.lockstep.jms.broker.Transport;
 import dev.lockstep.jms.message.MessageMapping;
 import jakarta.jms.ConnectionMetaData;
 import jakarta.jms.JMSException;
@@ -11,11 +12,15 @@ import org.jspecify.annotations.NullMarked;
 
 /** What this provider says of itself. */
 @NullMarked
-final class JmsMetaData implements ConnectionMetaData {
+public final class JmsMetaData implements ConnectionMetaData {
     private final Provider provider;
 
     JmsMetaData(Provider provider) {
         this.provider = provider;
+    }
+
+    public Transport transport() {
+        return provider.transport();
     }
 
     @Override

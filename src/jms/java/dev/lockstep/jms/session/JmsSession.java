@@ -214,6 +214,7 @@ public final class JmsSession extends SessionMessages implements QueueSession, T
     @Override
     public JmsConsumer createConsumer(Destination destination, @Nullable String selector, boolean noLocal) throws JMSException {
         work.requireOpen();
+        connection.beforeDeliveries();
         JmsDestination own = Destinations.of(destination);
         KeepAlive kept = connection.keepAlive(own);
         return consumer(Source.of(connection.provider, own, MessageSelector.of(selector), connection::report).within(kept), noLocal, false);
@@ -222,6 +223,7 @@ public final class JmsSession extends SessionMessages implements QueueSession, T
     private JmsConsumer subscribe(Topic topic, String name, @Nullable String selector, boolean durable, boolean shared, boolean noLocal)
             throws JMSException {
         requireFor(Topic.class);
+        connection.beforeDeliveries();
         JmsDestination own = Destinations.of(topic);
         MessageSelector parsed = MessageSelector.of(selector);
         KeepAlive kept = connection.keepAlive(own);
