@@ -1,5 +1,7 @@
 package dev.lockstep.spring;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import dev.lockstep.client.LockstepClient;
 import dev.lockstep.jms.LockstepConnectionFactory;
 import dev.lockstep.run.LocalPostgres;
@@ -23,8 +25,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 import org.awaitility.Awaitility;
 
 /**
@@ -82,6 +86,18 @@ enum BootVersion {
         ((Consumer<URL>) BootVersion.class.getClassLoader()).accept(folder.toUri().toURL());
     }
 
+    /** Compiles a class of {@code src/test/resources/spring} for the Spring Boot of the calling test. */
+    static Class<?> compile(String name, UnaryOperator<String> edit) throws IOException, ClassNotFoundException {
+        String file = name.substring(name.lastIndexOf('.') + 1) + ".java";
+        String source = Files.readString(Path.of(System.getProperty("test.project.directory"), "src/test/resources/spring", file));
+        Path folder = Files.createTempDirectory(Path.of(System.getProperty("test.build.directory")), "compiled");
+        Path edited = Files.writeString(folder.resolve(file), edit.apply(source));
+        assertEquals(0, ToolProvider.getSystemJavaCompiler()
+            .run(null, null, null, "-proc:none", "-cp", classPath(), "-d", folder.toString(), edited.toString()));
+        addToClassPath(folder);
+        return Class.forName(name);
+    }
+
     /** The class path of the calling test. */
     static String classPath() {
         return Stream.of(((URLClassLoader) BootVersion.class.getClassLoader()).getURLs())
@@ -96,15 +112,24 @@ enum BootVersion {
 
     /** Runs a public class as an application that lacks these libraries. */
     static void runWithout(String libraries, Class<? extends Runnable> type) throws Exception {
+        runOn(classPathWithout(libraries), type);
+    }
+
+    /** Runs a public class as an application that also has the libraries of these profiles of the POM. */
+    static void runWith(String profiles, Class<? extends Runnable> type) throws Exception {
+        runOn(List.of((classPath() + File.pathSeparator + resolve(profiles)).split(File.pathSeparator)), type);
+    }
+
+    private static void runOn(List<String> jars, Class<? extends Runnable> type) throws Exception {
         List<URL> path = new ArrayList<>();
-        for (String jar : classPathWithout(libraries)) {
+        for (String jar : jars) {
             path.add(Path.of(jar).toUri().toURL());
         }
         ClassLoader before = Thread.currentThread().getContextClassLoader();
-        Loader smaller = new Loader("without " + libraries, path.toArray(URL[]::new));
-        Thread.currentThread().setContextClassLoader(smaller);
+        Loader other = new Loader(type.getSimpleName(), path.toArray(URL[]::new));
+        Thread.currentThread().setContextClassLoader(other);
         try {
-            ((Runnable) smaller.loadClass(type.getName()).getConstructor().newInstance()).run();
+            ((Runnable) other.loadClass(type.getName()).getConstructor().newInstance()).run();
         } finally {
             Thread.currentThread().setContextClassLoader(before);
         }
