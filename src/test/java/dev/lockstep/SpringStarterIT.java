@@ -26,6 +26,7 @@ import org.junit.platform.suite.api.Suite;
     "dev.lockstep.spring.SpringIsolationIT",
     "dev.lockstep.spring.SpringJmsContainersIT",
     "dev.lockstep.spring.SpringJmsCrashIT",
+    "dev.lockstep.spring.SpringJmsFailuresIT",
     "dev.lockstep.spring.SpringJmsListenersIT",
     "dev.lockstep.spring.SpringJmsSessionsIT",
     "dev.lockstep.spring.SpringJmsStartIT",

@@ -1,5 +1,6 @@
 package dev.lockstep.spring;
 
+import java.sql.SQLException;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -17,5 +18,10 @@ final class Causes {
     /** The exception and its causes, from the outermost to the innermost. Empty for null. */
     static Stream<Throwable> of(@Nullable Throwable thrown) {
         return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_DEPTH);
+    }
+
+    /** @param states a regular expression for SQLSTATEs */
+    static boolean hasState(Throwable thrown, String states) {
+        return of(thrown).anyMatch(cause -> cause instanceof SQLException sql && Objects.toString(sql.getSQLState()).matches(states));
     }
 }

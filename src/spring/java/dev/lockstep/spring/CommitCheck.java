@@ -1,6 +1,9 @@
 package dev.lockstep.spring;
 
 import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.apache.commons.logging.Log;
@@ -38,6 +41,7 @@ final class CommitCheck implements TransactionSynchronization {
     private boolean isCommitting;
     private boolean isAborted;
     private @Nullable UnexpectedRollbackException refusal;
+    private @Nullable Throwable ofMethod;
 
     private CommitCheck(DataSource database) {
         this.database = database;
@@ -86,6 +90,35 @@ final class CommitCheck implements TransactionSynchronization {
                 }
             }
         });
+    }
+
+    /** Notes what a {@code @Transactional} method throws in the current transaction, until one has marked that for rollback. */
+    static void noteFailure(Throwable thrown) {
+        if (TransactionSynchronizationManager.isSynchronizationActive()) {
+            for (TransactionSynchronization one : TransactionSynchronizationManager.getSynchronizations()) {
+                if (one instanceof CommitCheck check && (check.ofMethod == null || !check.isRollbackOnly())) {
+                    check.ofMethod = thrown;
+                }
+            }
+        }
+    }
+
+    /** Why the transaction can only roll back. The driver names the failed statement as the cause of all later errors. */
+    Optional<Throwable> caughtFailure() {
+        return Optional.ofNullable(isRollbackOnly() ? ofMethod : null).or(() -> probe().map(Throwable::getCause));
+    }
+
+    /** The error that a further statement gets, if any. */
+    Optional<SQLException> probe() {
+        Connection connection = DataSourceUtils.getConnection(database);
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("select 1");
+            return Optional.empty();
+        } catch (SQLException e) {
+            return Optional.of(e);
+        } finally {
+            DataSourceUtils.releaseConnection(connection, database);
+        }
     }
 
     /** Why this check has failed the commit; null if it has not. Hibernate and Spring may report that with an exception of their own. */

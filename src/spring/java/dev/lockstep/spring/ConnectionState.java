@@ -13,6 +13,9 @@ import org.springframework.util.ClassUtils;
 enum ConnectionState {
     IDLE, OPEN, ABORTED;
 
+    /** The SQLSTATE of each statement in an aborted transaction. */
+    static final String IN_ABORTED = "25P02";
+
     private static final boolean HAS_DRIVER = ClassUtils.isPresent("org.postgresql.core.BaseConnection",
         ConnectionState.class.getClassLoader());
 
@@ -41,7 +44,7 @@ enum ConnectionState {
             return of(connection) == ABORTED;
         } catch (SQLException e) {
             // the commit reports any other failure itself
-            return "25P02".equals(e.getSQLState());
+            return IN_ABORTED.equals(e.getSQLState());
         }
     }
 }

@@ -42,7 +42,12 @@ final class ImplicitIsolation implements TransactionSynchronization {
                     .getTransactionAttribute(call.getMethod(), target == null ? null : AopUtils.getTargetClass(target));
                 current.require(asked == null ? TransactionDefinition.ISOLATION_DEFAULT : asked.getIsolationLevel(), call.getMethod());
             }
-            return call.proceed();
+            try {
+                return call.proceed();
+            } catch (Throwable thrown) {
+                CommitCheck.noteFailure(thrown);
+                throw thrown;
+            }
         }
     }
 

@@ -2,19 +2,25 @@ package dev.lockstep.spring;
 
 import dev.lockstep.client.Transactor;
 import dev.lockstep.client.internal.ResultAcks;
+import dev.lockstep.internal.RetryTable.Verdict;
 import dev.lockstep.jms.message.JmsDelivery;
 import dev.lockstep.jms.message.JmsMessage;
+import dev.lockstep.step.LoggedFailure;
+import dev.lockstep.worker.spi.HandlerResult;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import jakarta.jms.Session;
 import java.sql.Connection;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jms.listener.AbstractMessageListenerContainer;
 import org.springframework.jms.listener.SessionAwareMessageListener;
 import org.springframework.jms.listener.adapter.ListenerExecutionFailedException;
@@ -22,16 +28,19 @@ import org.springframework.transaction.UnexpectedRollbackException;
 
 /** Runs each call of a JMS listener in one transaction, which begins with its ack and includes its reply. */
 @NullMarked
-record JmsCalls(String name, Object listener, BooleanSupplier accepts, SpringTransactor transactions, SqlPushes sql)
+record JmsCalls(String name, Object listener, BooleanSupplier accepts, SpringTransactor transactions, SqlPushes sql, JmsOutcomes outcomes)
         implements SessionAwareMessageListener<Message> {
     private static final Log LOG = LogFactory.getLog(JmsCalls.class);
+    private static final String CONFLICT = "40001|40P01";
+    private static final String DISCONNECT = "08...|57P0[123]";
+    private static final String SESSION_TIMEOUT = "25P0[34]";
 
     /** Also takes over the rejection of messages during a stop, because the container's rollback would count as an attempt. */
     static void install(String name, AbstractMessageListenerContainer container, boolean acceptsWhileStopping,
-                        SpringTransactor transactions, SqlPushes sql) {
+                        SpringTransactor transactions, SqlPushes sql, JmsOutcomes outcomes) {
         container.setAcceptMessagesWhileStopping(true);
         container.setMessageListener(new JmsCalls(name, Objects.requireNonNull(container.getMessageListener()),
-            () -> acceptsWhileStopping || container.isRunning(), transactions, sql));
+            () -> acceptsWhileStopping || container.isRunning(), transactions, sql, outcomes));
     }
 
     @Override
@@ -50,11 +59,15 @@ record JmsCalls(String name, Object listener, BooleanSupplier accepts, SpringTra
         }
     }
 
+    private enum Stage { ACKING, CALLING, COMMITTING }
+
     private final class Call implements Transactor.Work, Transactor.Ending {
         private final Message message;
         private final Session session;
         private final JmsDelivery delivery;
-        private boolean hasCalled;
+        private Stage stage = Stage.ACKING;
+        private boolean isDisrupted;
+        private @Nullable Throwable caught;
 
         Call(Message message, Session session, JmsDelivery delivery) {
             this.message = message;
@@ -71,18 +84,23 @@ record JmsCalls(String name, Object listener, BooleanSupplier accepts, SpringTra
                 delivery.excuse();
                 throw new IllegalStateException("the JMS listener " + name + " has been stopped, so the message goes back to its queue");
             }
-            try (AdviceGuard guard = AdviceGuard.open()) {
-                callListener();
+            outcomes.expectRollback(delivery);
+            try (InterceptorScope scope = new InterceptorScope(); AdviceGuard guard = AdviceGuard.open()) {
+                scope.open(transactions.interceptors(), delivery.received().message());
+                outcomes.observer().around(any -> callListener()).transact(this);
             } catch (JMSException | RuntimeException | Error e) {
-                blame(e);
+                pauseIf(judge(e) == Verdict.RELEASE_AND_REPORT);
                 throw e;
+            } catch (Exception e) {
+                pauseIf(judge(e) == Verdict.RELEASE_AND_REPORT);
+                throw new ListenerExecutionFailedException("an interceptor of the JMS listener " + name + " has failed", e);
             }
         }
 
         /** Throws no {@code JMSException}, because the container would take that for a broken connection. */
         void runInOwnTransaction() {
             try {
-                transactions.transactCall(this, new InterceptorScope());
+                outcomes.observer().around(transactions).transact(this);
             } catch (RuntimeException | Error e) {
                 giveBack(e);
                 throw e;
@@ -94,46 +112,78 @@ record JmsCalls(String name, Object listener, BooleanSupplier accepts, SpringTra
         }
 
         private void giveBack(Throwable failure) {
-            if (hasCalled) {
-                blame(failure);
-                delivery.end(false);
-            } else {
+            boolean isBlameless = stage == Stage.ACKING;
+            if (isBlameless) {
                 delivery.excuse();
-                delivery.end(false);
-                // no retry limit ends these deliveries
-                LockSupport.parkNanos(ResultAcks.PAUSE.toNanos());
             }
+            boolean pauses = isBlameless || judge(failure) == Verdict.RELEASE_AND_REPORT;
+            delivery.end(false);
+            pauseIf(pauses);
         }
 
-        private void blame(Throwable failure) {
-            Throwable cause = failure instanceof ListenerExecutionFailedException ? failure.getCause() : null;
-            delivery.blame(cause == null ? failure : cause);
+        /** For deliveries that no retry limit ends. */
+        private void pauseIf(boolean isNeeded) {
+            LockSupport.parkNanos(isNeeded ? ResultAcks.PAUSE.toNanos() : 0);
+        }
+
+        private Verdict judge(Throwable thrown) {
+            Throwable inner = thrown instanceof ListenerExecutionFailedException ? thrown.getCause() : null;
+            Throwable failure = Objects.requireNonNullElse(inner, thrown);
+            boolean hasDisruptedCommit = stage == Stage.COMMITTING && Causes.hasState(failure, CONFLICT + "|" + DISCONNECT);
+            return outcomes.failed(delivery, failure, Objects.requireNonNullElse(caught, failure),
+                (isDisrupted || hasDisruptedCommit) && !Causes.hasState(failure, SESSION_TIMEOUT));
         }
 
         @Override
-        public void run(Connection connection) throws JMSException {
+        public void run(Connection connection) throws Exception {
             delivery.acknowledge();
             callListener();
         }
 
+        private void callListener() throws Exception {
+            stage = Stage.CALLING;
+            isDisrupted = false;
+            caught = null;
+            CommitCheck check = CommitCheck.of(sql.database());
+            try {
+                outcomes.observer().aroundCall(List.of(delivery.received()), () -> invoke(check));
+            } catch (Exception e) {
+                // only this transaction's own conflict or lost connection is excused
+                isDisrupted = check.probe().filter(error -> ConnectionState.IN_ABORTED.equals(error.getSQLState())
+                    ? Causes.hasState(e, CONFLICT) : !Causes.hasState(error, SESSION_TIMEOUT)).isPresent();
+                throw e;
+            }
+            stage = Stage.COMMITTING;
+        }
+
         @SuppressWarnings("unchecked")
-        private void callListener() throws JMSException {
-            hasCalled = true;
+        private HandlerResult invoke(CommitCheck check) throws JMSException {
             if (listener instanceof SessionAwareMessageListener<?> aware) {
                 ((SessionAwareMessageListener<Message>) aware).onMessage(message, session);
             } else {
                 ((MessageListener) listener).onMessage(message);
             }
-            CommitCheck check = CommitCheck.of(sql.database());
             if (check.isRollbackOnly() || check.readIsAborted()) {
                 String reason = "The JMS listener " + name + " has returned, but its transaction can only roll back, so the attempt fails."
                     + " If it catches the exception of a statement or a @Transactional method, give that part a transaction of its own"
                     + " with REQUIRES_NEW, or rethrow the exception";
-                LOG.warn(reason);
-                throw new UnexpectedRollbackException(reason);
+                caught = check.caughtFailure().orElse(null);
+                LOG.warn(reason, LoggedFailure.withoutPayload(caught));
+                throw caught == null ? new UnexpectedRollbackException(reason) : new UnexpectedRollbackException(reason, caught);
             }
             // for what the listener has received through its session, which the container would ack after the commit
             message.acknowledge();
+            return HandlerResult.completed();
+        }
+
+        @Override
+        public Optional<dev.lockstep.worker.spi.Message> firstMessage() {
+            return Optional.of(delivery.received().message());
+        }
+
+        @Override
+        public void rejectFirstMessage() {
+            stage = Stage.CALLING;
         }
 
         @Override
@@ -142,7 +192,7 @@ record JmsCalls(String name, Object listener, BooleanSupplier accepts, SpringTra
         }
 
         @Override
-        public Transactor.Ending begin(Connection connection) throws JMSException {
+        public Transactor.Ending begin(Connection connection) throws Exception {
             run(connection);
             return this;
         }

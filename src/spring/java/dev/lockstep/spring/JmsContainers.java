@@ -6,6 +6,7 @@ import jakarta.jms.MessageListener;
 import jakarta.jms.Session;
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.commons.logging.Log;
@@ -84,13 +85,17 @@ final class JmsContainers implements BeanPostProcessor, SmartLifecycle {
                 return;
             }
             Assert.isTrue(container.isAcknowledgeAfterListener(), MANUAL_ACKS);
-            SpringTransactor transactor = transactions.transactor(name, asked, factories::sql, List.of());
+            SpringTransactor transactor = transactions.transactor(name, asked, factories::sql);
             factories.acks().requireAcksIn(transactor);
             method.ifPresent(JmsMethod::guard);
             if (!(joined.orElse(null) instanceof JmsCalls)) {
                 acceptsWhileStopping = container.isAcceptMessagesWhileStopping();
             }
-            JmsCalls.install(name, container, acceptsWhileStopping, transactor, factories.sql());
+            ListenerDiscovery shared = beans.getBean(LockstepListeners.class).discovery();
+            ListenerObserver observer = new ListenerObserver(name, Objects.toString(container.getSubscriptionName(), ""), list -> false,
+                shared.observations(), shared.events(), asked.getTimeout());
+            JmsCalls.install(name, container, acceptsWhileStopping, transactor, factories.sql(),
+                new JmsOutcomes(observer, factories.acks(), container::isRunning));
         }
 
         /** {@link JmsCalls} needs the setting during a stop. With it, a shutdown would wait for ever instead of interrupting. */
@@ -110,6 +115,10 @@ final class JmsContainers implements BeanPostProcessor, SmartLifecycle {
         this.beans = beans;
         this.factories = factories;
         factories.beforeDeliveries(this::joinStarted);
+    }
+
+    boolean isRecording() {
+        return factories.isRecording();
     }
 
     FactoryLookup lookup() {

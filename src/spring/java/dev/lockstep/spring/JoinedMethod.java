@@ -6,7 +6,6 @@ import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -46,7 +45,7 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
     private final ConnectionHolder holder;
     private final boolean isAfterEarlierPush;
     private final Set<TransactionSynchronization> synchronizations = new LinkedHashSet<>();
-    private final Set<AtomicBoolean> sessionRollbacks = new HashSet<>();
+    private final Set<SessionVeto> vetoes = new HashSet<>();
     private InitialState initialState = InitialState.UNUSED;
     private boolean hasAutocommitted;
     private boolean hasPushed;
@@ -139,9 +138,9 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
         synchronizations.add(synchronization);
     }
 
-    /** Undoes the work of {@code afterCommit} callbacks if this flag of a JMS session is set at their end. */
-    void undoIf(AtomicBoolean isUndone) {
-        sessionRollbacks.add(isUndone);
+    /** Undoes the work of {@code afterCommit} callbacks if this veto of a JMS session is raised at their end. */
+    void undoIf(SessionVeto veto) {
+        vetoes.add(veto);
     }
 
     @Override
@@ -196,7 +195,7 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
             return;
         }
         boolean isInCallback = !isCompleting && status != STATUS_ROLLED_BACK;
-        if (isInCallback && sessionRollbacks.stream().anyMatch(AtomicBoolean::get)) {
+        if (isInCallback && vetoes.stream().anyMatch(SessionVeto::isRaised)) {
             noteFailure();
         }
         if (isInCallback && hasPushed && (isRollbackOnly || ConnectionState.isAborted(holder.getConnection()))) {

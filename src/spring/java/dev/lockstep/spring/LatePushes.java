@@ -5,7 +5,6 @@ import java.sql.Connection;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -20,7 +19,7 @@ final class LatePushes implements TransactionSynchronization {
     private static final Log LOG = LogFactory.getLog(LatePushes.class);
 
     private final DataSource database;
-    private final Set<AtomicBoolean> sessionRollbacks = new HashSet<>();
+    private final Set<SessionVeto> vetoes = new HashSet<>();
     private boolean wasInTime;
     private boolean wasUndone;
 
@@ -43,9 +42,9 @@ final class LatePushes implements TransactionSynchronization {
         return Optional.of(late);
     }
 
-    /** Undoes the work of the callbacks if this flag of a JMS session is set at their end. */
-    void undoIf(AtomicBoolean isUndone) {
-        sessionRollbacks.add(isUndone);
+    /** Undoes the work of the callbacks if this veto of a JMS session is raised at their end. */
+    void undoIf(SessionVeto veto) {
+        vetoes.add(veto);
     }
 
     boolean wasUndone() {
@@ -91,7 +90,7 @@ final class LatePushes implements TransactionSynchronization {
     @Override
     public void afterCompletion(int status) {
         if (!wasInTime && status == STATUS_COMMITTED) {
-            if (sessionRollbacks.stream().anyMatch(AtomicBoolean::get)) {
+            if (vetoes.stream().anyMatch(SessionVeto::isRaised)) {
                 undo();
             }
             commit(database);

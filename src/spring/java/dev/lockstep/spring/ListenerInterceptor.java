@@ -5,8 +5,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prepares the thread of a {@link LockstepListener} before its transaction begins, for example by setting Hibernate's tenant from a header.
- * An aspect is too late for that, because it runs inside the transaction.
+ * Prepares the thread of a {@link LockstepListener} or a transactional JMS listener before its transaction begins, for example by setting
+ * Hibernate's tenant from a header. An aspect is too late for that, because it runs inside the transaction.
  *
  * <p>Each bean of this type applies to all listeners, in the order of the beans, and also in regular mode. An exception from either method
  * counts as a failed attempt of the message.

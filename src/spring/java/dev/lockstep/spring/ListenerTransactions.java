@@ -37,8 +37,7 @@ record ListenerTransactions(ConfigurableListableBeanFactory beans) {
 
     /** Throws an {@link IllegalArgumentException} if the listener's work would not commit with its ack. */
     @SuppressWarnings("ReferenceEquality") // a plain @Transactional equals UNDECLARED
-    SpringTransactor transactor(String name, TransactionAttribute asked, Supplier<SqlPushes> sql,
-                                List<ListenerInterceptor<?>> interceptors) {
+    SpringTransactor transactor(String name, TransactionAttribute asked, Supplier<SqlPushes> sql) {
         Assert.isTrue(JOINING.contains(asked.getPropagationBehavior()),
             "its @Transactional must join the transaction of the ack. Remove its propagation");
         Assert.isTrue(!asked.isReadOnly(), "its transaction cannot be read-only, because the ack writes");
@@ -48,7 +47,11 @@ record ListenerTransactions(ConfigurableListableBeanFactory beans) {
         PlatformTransactionManager manager = StringUtils.hasText(asked.getQualifier())
             ? BeanFactoryAnnotationUtils.qualifiedBeanOfType(beans, PlatformTransactionManager.class, asked.getQualifier())
             : defaultManager();
-        return new SpringTransactor(manager, definition, sql.get(), interceptors, asked == UNDECLARED);
+        return new SpringTransactor(manager, definition, sql.get(), interceptors(), asked == UNDECLARED);
+    }
+
+    List<ListenerInterceptor<?>> interceptors() {
+        return beans.getBeanProvider(ListenerInterceptor.class).orderedStream().<ListenerInterceptor<?>>map(bean -> bean).toList();
     }
 
     /** The only or the primary manager, or else the one that {@code @Transactional} uses. */

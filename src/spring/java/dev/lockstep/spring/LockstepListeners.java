@@ -148,6 +148,10 @@ public final class LockstepListeners implements SmartInitializingSingleton, Smar
         declarations.close();
     }
 
+    ListenerDiscovery discovery() {
+        return discovery;
+    }
+
     /** Zero if no call is running. */
     Duration ageOfOldestCall(String id) {
         return Stream.concat(withId(id).stream().map(consumers::get).filter(Objects::nonNull), stops.consumersOf(id))

@@ -15,13 +15,17 @@ record SessionVeto(AtomicBoolean isUndone) implements TransactionSynchronization
     /** The vetoes of the current transaction's undone sessions, including those that were first used in its last callbacks. */
     static Stream<SessionVeto> raised() {
         return TransactionSynchronizationManager.getSynchronizations().stream()
-            .filter(SessionVeto.class::isInstance).map(SessionVeto.class::cast).filter(veto -> veto.isUndone.get());
+            .filter(SessionVeto.class::isInstance).map(SessionVeto.class::cast).filter(SessionVeto::isRaised);
+    }
+
+    boolean isRaised() {
+        return isUndone.get();
     }
 
     /** No {@code TransactionException}: after one of those, Spring does not roll back. */
     @Override
     public void beforeCommit(boolean readOnly) {
-        if (isUndone.get()) {
+        if (isRaised()) {
             throw new IllegalStateException("the transaction cannot commit: a JMS session in it was rolled back or recovered,"
                 + " or a send has failed");
         }

@@ -125,8 +125,12 @@ final class SpringTransactor implements Transactor {
         }
     }
 
+    List<ListenerInterceptor<?>> interceptors() {
+        return interceptors;
+    }
+
     /** Runs the call of a listener, and again in a new transaction if advice has handled its failure. */
-    void transactCall(Work work, InterceptorScope scope) throws Exception {
+    private void transactCall(Work work, InterceptorScope scope) throws Exception {
         try (AdviceGuard guard = AdviceGuard.open()) {
             while (true) {
                 ImplicitIsolation isolation = new ImplicitIsolation(definition, sql.database());

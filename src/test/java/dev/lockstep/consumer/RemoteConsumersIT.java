@@ -1,5 +1,6 @@
 package dev.lockstep.consumer;
 
+import dev.lockstep.spring.JmsListenerDriver;
 import dev.lockstep.spring.SpringDriver;
 import dev.lockstep.testing.LockstepArchive;
 import org.jboss.arquillian.container.test.api.Deployment;
@@ -11,12 +12,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The contract for the consumers outside the server: the Java client and Spring listeners. */
+/** The contract for the consumers outside the server: the Java client, and Spring's listeners of both kinds. */
 @ArquillianTest
 @RunAsClient
 class RemoteConsumersIT implements FullContract, GatewayCases {
     private static ClientDriver client;
     private static SpringDriver spring;
+    private static JmsListenerDriver jms;
 
     @Deployment(testable = false)
     static WebArchive war() {
@@ -27,17 +29,19 @@ class RemoteConsumersIT implements FullContract, GatewayCases {
     static void start() {
         client = new ClientDriver();
         spring = new SpringDriver();
+        jms = new JmsListenerDriver();
     }
 
     @AfterAll
     static void stop() {
         client.close();
         spring.close();
+        jms.close();
     }
 
     @Override
     public Variants variants() {
-        return Variants.of(client, spring);
+        return Variants.of(client, spring, jms);
     }
 
     @ParameterizedTest

@@ -36,7 +36,7 @@ public interface StopCases extends Cases {
 
     @Test
     default void anInterruptedCallIsNeverAcked() {
-        variants().stopping(run -> {
+        variants().where(variant -> !variant.has(Trait.JMS_CONTAINER)).stopping(run -> {
             run.retryLimit(0).start().push(run.has(Trait.ORDERED) ? "swallowInterrupt:keepFlag" : "swallowInterrupt").awaitGate();
         }, run -> {
             run.stopAndInterrupt();

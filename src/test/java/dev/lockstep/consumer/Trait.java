@@ -29,6 +29,8 @@ public enum Trait {
     CALLBACKS,
     /** Spring manages the transactions that a job begins itself. */
     SPRING,
+    /** It runs in the application's own JMS container, which decides how a stop ends a call. */
+    JMS_CONTAINER,
     /** A job can return a {@code HandlerResult}. */
     RESULTS,
     /** With one thread it keeps the order even on a work queue, as Jakarta Messaging promises. */

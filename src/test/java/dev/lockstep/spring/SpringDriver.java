@@ -176,8 +176,8 @@ public final class SpringDriver implements RemoteDriver, AutoCloseable {
         }
     }
 
-    private record Call(Record context, Queues queues, JdbcTemplate sql, PlatformTransactionManager manager,
-                        Optional<EntityManager> entities) implements JobContext {
+    record Call(Record context, Queues queues, JdbcTemplate sql, PlatformTransactionManager manager,
+                Optional<EntityManager> entities) implements JobContext {
         @Override
         public boolean isStopRequested() {
             return context instanceof Delivery delivery ? delivery.isStopRequested() : ((Transaction) context).isStopRequested();
@@ -190,6 +190,9 @@ public final class SpringDriver implements RemoteDriver, AutoCloseable {
 
         @Override
         public int attempt() {
+            if (context instanceof JmsListenerDriver.Attempt attempt) {
+                return attempt.number();
+            }
             return context instanceof Delivery delivery ? delivery.attempt() : ((Transaction) context).attempt();
         }
 

@@ -256,6 +256,9 @@ class SpringJmsStartIT extends OnSharedServer {
             sendTwo(context);
             assertEquals(List.of("kept", "outside", "kept"), context.getBean(RecordedPushes.class).payloads(queue, String.class));
             assertFalse(context.getBean(JmsListenerEndpointRegistry.class).isRunning());
+            context.getBean(JmsListenerEndpointRegistry.class).stop();
+            context.getBean(JmsListenerEndpointRegistry.class).start();
+            assertFalse(context.getBean(JmsListenerEndpointRegistry.class).isRunning());
             assertSays("Lockstep is not enabled", assertThrows(JmsException.class, () -> jms.receive(queue)));
         }
     }
