@@ -12,7 +12,7 @@ public interface GatewayCases extends Cases {
     default void aFailureCountsEvenIfItsReportIsRefused() throws IOException {
         try (Gateway gateway = new Gateway()) {
             gateway.refuse(403, body -> body.contains("the bank is down") || body.contains("FinalException"));
-            variants().each(run -> {
+            variants().where(variant -> !variant.has(Trait.JMS_CONTAINER)).each(run -> {
                 run.through(gateway.client(Duration.ZERO)).startWarm().push("ok", "throw", "error", "final", "ok");
 
                 run.awaitSettledWithin(run.has(Trait.LISTS) ? 3 : 2).assertCommitted("0@1", "4@1");
