@@ -32,9 +32,12 @@ final class EarlierNodes {
     private static final String OLDER_THAN_THIS_SERVER = SESSIONS + """
         a.application_name = 'lockstep' and exists (select from lockstep.queue)
         and (a.backend_start is null or a.backend_start < clock_timestamp() - ? * interval '1 millisecond')""";
-    /** Leaves out applications that call a SQL function: their query names no table, and their role usually has no right to it. */
+    /**
+     * Leaves out another node's scripts, which write to the table, and applications that call a SQL function: their query names no table,
+     * and their role usually has no right to it.
+     */
     private static final String WAITING_FOR_SWITCHES = SESSIONS + """
-        a.pid in (select pid from pg_locks where relation = 'lockstep.system_switch'::regclass and not granted)
+        a.pid in (select pid from pg_locks where relation = 'lockstep.system_switch'::regclass and not granted and mode = 'AccessShareLock')
         and coalesce(nullif(a.query, '<insufficient privilege>') like '%system_switch%',
             has_table_privilege(a.usesysid, 'lockstep.system_switch', 'update'))""";
 

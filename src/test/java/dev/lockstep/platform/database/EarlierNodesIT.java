@@ -56,6 +56,15 @@ class EarlierNodesIT {
     }
 
     @Test
+    void norDoesTheScriptOfAnotherNewNode() throws SQLException {
+        ReleasedData.load(10, database);
+        try (Connection node = session("other")) {
+            migrateWhile(node, "insert into lockstep.system_switch (name, is_on) select 'none', false where false");
+        }
+        assertTrue(database.number(VERSION) >= EarlierNodes.FIRST_SHARED_SCRIPT);
+    }
+
+    @Test
     void norDoesANodeThatIsCreatingTheCell() throws SQLException {
         Flyway.configure().dataSource(database.dataSource()).locations("classpath:db-migrations").defaultSchema("lockstep")
             .placeholders(Map.of("schema", "lockstep")).target("20").load().migrate();
