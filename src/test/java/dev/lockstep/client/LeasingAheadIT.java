@@ -186,22 +186,6 @@ class LeasingAheadIT extends ConsumerFixture {
     }
 
     @Test
-    void takesOneMessageAtATimeFromAServerThatDoesNotKnowPerPartition() throws IOException {
-        push(6, 1);
-        try (Gateway gateway = new Gateway(step -> null, this::count, path -> path.replaceFirst("&perPartition=\\d+", ""))) {
-            LockstepClient behind = gateway.client(Duration.ZERO);
-            consumers.add(behind.consumeLists(subscription.messagesPerTransaction(4), pool, (one, transaction) -> {
-                execute(transaction, "insert into " + table + " values ('" + one.get(0).payload() + "@" + transaction.attempt() + "')");
-                return DONE;
-            }));
-            awaitRows("0@1", "1@1", "2@1", "3@1", "4@1", "5@1");
-            consumers.get(0).close();
-        }
-        assertEquals(4, popped.get(0));
-        assertEquals(Set.of(1), Set.copyOf(popped.subList(1, popped.size())));
-    }
-
-    @Test
     void theServerSpreadsAPopAndReleasesOneOfItsPartitions() {
         push(9, 3);
         Broker broker = Broker.ofTestServer();

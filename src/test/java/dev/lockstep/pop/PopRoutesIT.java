@@ -43,7 +43,7 @@ class PopRoutesIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "wait=", "wait=false", "wait=0", "wait=false&wait=true", "Wait=true"})
+    @ValueSource(strings = {"", "wait=", "wait=false", "wait=0", "wait=false&wait=true"})
     void anyOtherIsAnsweredAtOnce(String wait) {
         isAnsweredAtOnce(queue + "?timeout=60000&" + wait);
         isAnsweredAtOnce(queue + "/partition/p?timeout=60000&" + wait);

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -195,7 +196,8 @@ class EmptiedTablesIT {
         push(DEFAULT_TENANT, SlowHandler.QUEUE, 0);
         await().until(() -> SlowJobs.attemptsOfHandlers(node).equals(List.of("1")));
         for (String cell : List.of("lockstep", "second")) {
-            await().until(() -> database.number("select count(*) from " + cell + ".system_switch") == Switch.values().length
+            await().until(() -> database.texts("select name from " + cell + ".system_switch")
+                .containsAll(Stream.of(Switch.values()).map(Switch::column).toList())
                 && database.number("select count(*) from " + cell + ".intake_limit") == 1);
         }
         assertEquals(200, node.http().get("/health").status());

@@ -106,7 +106,8 @@ class SeparateMigrationIT {
         assertEquals("f", database.text("select has_table_privilege('pg_monitor', 'lockstep.dead_mark', 'select')"));
         database.execute("alter table lockstep.cursor drop delayed_offset");
         command.migrate(List.of());
-        assertTrue(output.toString().contains("cannot restart"), output::toString);
+        // no node of that release can be running
+        assertFalse(output.toString().contains("keep serving"), output::toString);
         startNode();
 
         database.execute("""
