@@ -59,7 +59,7 @@ class EarlierNodesIT {
     void norDoesTheScriptOfAnotherNewNode() throws SQLException {
         ReleasedData.load(10, database);
         try (Connection node = session("other")) {
-            migrateWhile(node, "insert into lockstep.system_switch (name, is_on) select 'none', false where false");
+            migrateWhile(node, "insert into lockstep.system_switch (name, is_on) select 'none', false where false returning 1");
         }
         assertTrue(database.number(VERSION) >= EarlierNodes.FIRST_SHARED_SCRIPT);
     }
