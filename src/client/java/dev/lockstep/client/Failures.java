@@ -1,7 +1,7 @@
 package dev.lockstep.client;
 
-import dev.lockstep.internal.RetryTable;
-import dev.lockstep.internal.RetryTable.Outcome;
+import dev.lockstep.worker.spi.RetryTable;
+import dev.lockstep.worker.spi.RetryTable.Outcome;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -22,6 +22,7 @@ final class Failures {
     static Outcome outcomeOf(Throwable failure, boolean isStopping, boolean isDisrupted) {
         return RetryTable.outcomeOf(failure, outcome -> switch (outcome) {
             case STOPPED -> isStopping;
+            case NO_ROOM -> hasState(failure, SqlQueueFullException.STATE);
             case DISRUPTED -> isDisrupted;
             case NO_RIGHT -> MissingRight.isCauseOf(failure);
             default -> false;

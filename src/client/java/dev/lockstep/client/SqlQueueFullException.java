@@ -1,6 +1,5 @@
 package dev.lockstep.client;
 
-import dev.lockstep.internal.RetryTable;
 import java.sql.SQLTransientException;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public class SqlQueueFullException extends SQLTransientException {
-    static final String STATE = RetryTable.FULL;
+    static final String STATE = "LK003";
     private static final long serialVersionUID = 1;
 
     /** Creates the exception. The constructor is public so that test doubles can throw it. */

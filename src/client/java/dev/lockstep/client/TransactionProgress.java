@@ -1,7 +1,7 @@
 package dev.lockstep.client;
 
-import dev.lockstep.internal.RetryTable.Outcome;
 import dev.lockstep.worker.spi.HandlerResult;
+import dev.lockstep.worker.spi.RetryTable.Outcome;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

@@ -1,8 +1,6 @@
 package dev.lockstep.worker;
 
 import dev.lockstep.hold.HeldMessage;
-import dev.lockstep.internal.RetryTable;
-import dev.lockstep.internal.RetryTable.Outcome;
 import dev.lockstep.platform.database.DatabaseException;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.SecondDataSource;
@@ -14,6 +12,8 @@ import dev.lockstep.step.Step;
 import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.worker.spi.FailureClassifier;
 import dev.lockstep.worker.spi.HandlerResult;
+import dev.lockstep.worker.spi.RetryTable;
+import dev.lockstep.worker.spi.RetryTable.Outcome;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.SystemException;
 import java.time.Duration;

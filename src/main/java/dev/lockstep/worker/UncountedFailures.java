@@ -1,9 +1,9 @@
 package dev.lockstep.worker;
 
 import dev.lockstep.hold.HeldMessage;
-import dev.lockstep.internal.RetryTable;
-import dev.lockstep.internal.RetryTable.Outcome;
-import dev.lockstep.internal.RetryTable.Verdict;
+import dev.lockstep.worker.spi.RetryTable;
+import dev.lockstep.worker.spi.RetryTable.Outcome;
+import dev.lockstep.worker.spi.RetryTable.Verdict;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -2,11 +2,11 @@ package dev.lockstep.spring;
 
 import dev.lockstep.client.Transactor;
 import dev.lockstep.client.internal.ResultAcks;
-import dev.lockstep.internal.RetryTable.Verdict;
 import dev.lockstep.jms.message.JmsDelivery;
 import dev.lockstep.jms.message.JmsMessage;
 import dev.lockstep.step.LoggedFailure;
 import dev.lockstep.worker.spi.HandlerResult;
+import dev.lockstep.worker.spi.RetryTable.Verdict;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;

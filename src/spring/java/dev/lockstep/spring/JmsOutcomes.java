@@ -1,14 +1,15 @@
 package dev.lockstep.spring;
 
 import dev.lockstep.client.ReceivedMessage;
+import dev.lockstep.client.SqlQueueFullException;
 import dev.lockstep.client.internal.ResultAcks;
 import dev.lockstep.client.internal.SqlAcks;
-import dev.lockstep.internal.RetryTable;
-import dev.lockstep.internal.RetryTable.Outcome;
-import dev.lockstep.internal.RetryTable.Verdict;
 import dev.lockstep.jms.message.JmsDelivery;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.AckError;
+import dev.lockstep.worker.spi.RetryTable;
+import dev.lockstep.worker.spi.RetryTable.Outcome;
+import dev.lockstep.worker.spi.RetryTable.Verdict;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -52,6 +53,7 @@ final class JmsOutcomes {
     Verdict failed(JmsDelivery delivery, Throwable failure, Throwable own, boolean isDisrupted) {
         Outcome outcome = RetryTable.outcomeOf(failure, one -> switch (one) {
             case STOPPED -> !isRunning.getAsBoolean();
+            case NO_ROOM -> Causes.of(failure).anyMatch(SqlQueueFullException.class::isInstance);
             case DISRUPTED -> isDisrupted;
             case NO_RIGHT -> acks.lacksRight(failure);
             default -> false;

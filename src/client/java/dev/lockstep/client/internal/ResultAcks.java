@@ -1,8 +1,8 @@
 package dev.lockstep.client.internal;
 
-import dev.lockstep.internal.RetryTable;
 import dev.lockstep.step.Ack;
 import dev.lockstep.worker.spi.HandlerResult;
+import dev.lockstep.worker.spi.RetryTable;
 import java.time.Duration;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;

@@ -1,22 +1,17 @@
-package dev.lockstep.internal;
+package dev.lockstep.worker.spi;
 
 import dev.lockstep.step.StepRefusedException;
-import dev.lockstep.worker.spi.DeadLettered;
-import dev.lockstep.worker.spi.HandlerResult;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Decides for every kind of consumer what becomes of a message after a call. docs/retries.md shows this table to users. */
+/** Decides for every kind of consumer what becomes of a message after a call, as docs/retries.md says. Not for applications. */
 @NullMarked
 public final class RetryTable {
     /** So many disruptions of one message in a row count as one failure. */
     public static final int MAX_DISRUPTIONS = 10;
-    /** The SQLSTATE of a push to a full queue. */
-    public static final String FULL = "LK003";
 
     private static final int MAX_CAUSES = 20;
 
@@ -94,8 +89,7 @@ public final class RetryTable {
 
     private static boolean shows(Throwable cause, Outcome outcome) {
         return switch (outcome) {
-            case NO_ROOM -> cause instanceof StepRefusedException refused && refused.reason() == StepRefusedException.Reason.PAUSED
-                || cause instanceof SQLException sql && FULL.equals(sql.getSQLState());
+            case NO_ROOM -> cause instanceof StepRefusedException refused && refused.reason() == StepRefusedException.Reason.PAUSED;
             case FATAL -> cause.getClass().isAnnotationPresent(DeadLettered.class);
             default -> false;
         };

@@ -1,11 +1,10 @@
-package dev.lockstep.internal;
+package dev.lockstep.worker.spi;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.lockstep.internal.RetryTable.Outcome;
-import dev.lockstep.internal.RetryTable.Verdict;
 import dev.lockstep.step.StepRefusedException;
-import dev.lockstep.worker.spi.DeadLettered;
+import dev.lockstep.worker.spi.RetryTable.Outcome;
+import dev.lockstep.worker.spi.RetryTable.Verdict;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
@@ -36,8 +35,7 @@ class RetryTableTest {
 
     @Test
     void aFullQueueOrAPauseIsNoFailureEvenInsideAFinalException() {
-        Stream.of(new SQLException("full", "LK003"), new StepRefusedException("queue_full", ""),
-                new StepRefusedException("kv_disabled", ""))
+        Stream.of(new StepRefusedException("queue_full", ""), new StepRefusedException("kv_disabled", ""))
             .forEach(refusal -> assertEquals(Verdict.PAUSE, verdictOn(new FinalException(refusal), Outcome.DISRUPTED)));
     }
 
