@@ -1,6 +1,8 @@
 package dev.lockstep.spring;
 
 import jakarta.jms.ConnectionFactory;
+import jakarta.jms.Destination;
+import jakarta.jms.Session;
 import java.lang.reflect.Method;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.SpringVersion;
@@ -19,6 +21,7 @@ final class JmsSenders {
     private final String queue;
     private final JmsTemplate transacted;
     private final JmsTemplate apart;
+    private final Destination temporary;
 
     JmsSenders(ApplicationContext context, String queue) {
         this.context = context;
@@ -30,11 +33,18 @@ final class JmsSenders {
         DelegatingConnectionFactory other = new DelegatingConnectionFactory();
         other.setTargetConnectionFactory(factory);
         this.apart = new JmsTemplate(other);
+        apart.setReceiveTimeout(60_000);
+        this.temporary = apart.execute(Session::createTemporaryQueue);
     }
 
     void send(Program.Sender sender, String text) {
         if (sender == Program.Sender.JMS_CLIENT) {
             sendWithClient(text);
+        } else if (sender == Program.Sender.JMS_WITH_REPLY_TO) {
+            apart.convertAndSend(queue, text, request -> {
+                request.setJMSReplyTo(temporary);
+                return request;
+            });
         } else {
             (sender == Program.Sender.JMS_TRANSACTED ? transacted : context.getBean(JmsTemplate.class)).convertAndSend(queue, text);
         }
@@ -42,6 +52,11 @@ final class JmsSenders {
 
     void sendInOwnSession(String text) {
         apart.convertAndSend(queue, text);
+    }
+
+    /** Returns whether a reply has come. */
+    boolean ask(String text) {
+        return apart.sendAndReceive(context.getEnvironment().getProperty("requests"), session -> session.createTextMessage(text)) != null;
     }
 
     /** Spring 6 has only the template that {@code JmsClient} is built on. */

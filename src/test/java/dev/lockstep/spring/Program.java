@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.event.TransactionPhase;
 
@@ -16,10 +17,18 @@ record Program(int seed, Start start, List<Statement> body) {
     /** The last two persist a {@link Note} beside the row, or let the latest note refer to it. */
     enum Writer { JDBC, JPA, JPA_WITH_FLUSH, JPA_WITH_NOTE, JPA_BY_CASCADE }
 
-    enum Start { REQUEST, LOCKSTEP_LISTENER, JMS_LISTENER }
+    /** A listener keeps the isolation that a method has asked for, so only a new one calls such methods. */
+    enum Start {
+        REQUEST, LOCKSTEP_LISTENER, JMS_LISTENER, NEW_JMS_LISTENER;
 
+        boolean isJms() {
+            return this == JMS_LISTENER || this == NEW_JMS_LISTENER;
+        }
+    }
+
+    /** The last two send requests. Only the last waits for its reply. */
     enum Sender {
-        PUSH, PUSH_ALL, TIMER, JMS_TEMPLATE, JMS_TRANSACTED, JMS_CLIENT;
+        PUSH, PUSH_ALL, TIMER, JMS_TEMPLATE, JMS_TRANSACTED, JMS_CLIENT, JMS_WITH_REPLY_TO, JMS_SEND_AND_RECEIVE;
 
         boolean isJms() {
             return name().startsWith("JMS");
@@ -37,8 +46,8 @@ record Program(int seed, Start start, List<Statement> body) {
     record Twins(int id, Writer writer, Sender sender, boolean isRowFirst) implements Statement {
     }
 
-    record Method(boolean hasOtherManager, Propagation propagation, boolean isReadOnly, boolean setsRollbackOnly, List<Statement> body)
-        implements Statement {
+    record Method(boolean hasOtherManager, Propagation propagation, Isolation isolation, boolean isReadOnly, boolean setsRollbackOnly,
+                  List<Statement> body) implements Statement {
     }
 
     record Caught(List<Statement> body) implements Statement {
@@ -53,8 +62,9 @@ record Program(int seed, Start start, List<Statement> body) {
     static Program of(int seed, boolean hasJpa) {
         // the first numbers of neighboring seeds are alike
         Draw draw = new Draw(new Random(new Random(seed).nextLong() * 31 + seed), hasJpa);
-        Start start = draw.chance(25) ? draw.oneOf(Start.LOCKSTEP_LISTENER, Start.JMS_LISTENER) : Start.REQUEST;
-        return new Program(seed, start, start == Start.REQUEST ? List.of(draw.method(0)) : draw.block(1, false));
+        Start start = draw.start;
+        return new Program(seed, start,
+            start == Start.REQUEST ? List.of(draw.method(0)) : draw.block(1, start == Start.NEW_JMS_LISTENER));
     }
 
     private static final class Draw {
@@ -62,11 +72,14 @@ record Program(int seed, Start start, List<Statement> body) {
 
         private final Random random;
         private final boolean hasJpa;
+        private final Start start;
         private int ids;
 
         Draw(Random random, boolean hasJpa) {
             this.random = random;
             this.hasJpa = hasJpa;
+            this.start = chance(25) ? oneOf(Start.LOCKSTEP_LISTENER, Start.JMS_LISTENER)
+                : chance(6) ? Start.NEW_JMS_LISTENER : Start.REQUEST;
         }
 
         List<Statement> block(int depth, boolean prefersMethods) {
@@ -90,8 +103,12 @@ record Program(int seed, Start start, List<Statement> body) {
         Method method(int depth) {
             Propagation propagation = chance(60) ? Propagation.REQUIRED : oneOf(Propagation.values());
             boolean hasOtherManager = chance(15);
-            return new Method(hasOtherManager, hasOtherManager ? Propagation.REQUIRED : propagation, chance(8), chance(6),
-                block(depth + 1, false));
+            if (chance(start == Start.NEW_JMS_LISTENER ? 40 : start == Start.REQUEST ? 10 : 0)) {
+                return new Method(false, Propagation.REQUIRED, oneOf(Isolation.REPEATABLE_READ, Isolation.SERIALIZABLE), false, chance(6),
+                    block(depth + 1, false));
+            }
+            return new Method(hasOtherManager, hasOtherManager ? Propagation.REQUIRED : propagation, Isolation.DEFAULT, chance(8),
+                chance(6), block(depth + 1, false));
         }
 
         private Writer writer() {
@@ -126,6 +143,7 @@ record Program(int seed, Start start, List<Statement> body) {
             return call(insert.writer(), insert.id());
         } else if (statement instanceof Method method) {
             return block("@Transactional(" + (method.hasOtherManager() ? "\"other\"" : method.propagation())
+                + (method.isolation() == Isolation.DEFAULT ? "" : ", " + method.isolation())
                 + (method.isReadOnly() ? ", readOnly)" : ")"), method.body()) + (method.setsRollbackOnly() ? " // ends rollback-only" : "");
         } else if (statement instanceof Caught caught) {
             return block("try", caught.body()) + " catch";

@@ -14,7 +14,8 @@ import java.util.Set;
  *   <li>another manager's transaction in a joined method commits its own rows and messages, unless that method has pushed before
  * </ul>
  *
- * <p>A JMS send outside a transaction, or in a read-only one, is stored whatever becomes of the rows.
+ * <p>A JMS send outside a transaction, or in a read-only one, is stored whatever becomes of the rows. So is a request whose sender waits,
+ * and the report of an error handler. A method that begins a transaction, or joins a listener's, runs at its isolation or not at all.
  */
 final class ProgramBooks {
     /** The log says this if the pushes of callbacks could not commit. */
@@ -72,7 +73,7 @@ final class ProgramBooks {
     }
 
     private final List<Entry> entries = new ArrayList<>();
-    private final List<String> refusals = new ArrayList<>();
+    private final List<String> faults = new ArrayList<>();
     private boolean hasReportedLoss;
 
     Entry enter(String name, Declared declared, boolean isInCallback) {
@@ -99,11 +100,15 @@ final class ProgramBooks {
     }
 
     void noteWrongRefusal(RuntimeException refusal) {
-        refusals.add("a plain transaction was refused: " + refusal);
+        noteFault("a plain transaction was refused: " + refusal);
+    }
+
+    void noteFault(String fault) {
+        faults.add(fault);
     }
 
     List<String> violations(Set<String> rows, Set<String> messages) {
-        List<String> found = new ArrayList<>(refusals);
+        List<String> found = new ArrayList<>(faults);
         for (Entry entry : entries) {
             boolean row = rows.contains(entry.name);
             boolean message = messages.contains(entry.name);

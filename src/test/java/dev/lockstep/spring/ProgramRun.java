@@ -17,7 +17,10 @@ import org.springframework.dao.InvalidDataAccessApiUsageException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.annotation.Isolation;
+import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.event.TransactionPhase;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -28,7 +31,20 @@ final class ProgramRun {
     /** The {@code entities} are null without JPA. With autocommit, a push in an {@code afterCommit} callback is refused. */
     record Beans(LockstepTemplate lockstep, JdbcTemplate jdbc, EntityManager entities, PlatformTransactionManager manager,
                  PlatformTransactionManager otherManager, ApplicationEventPublisher events, String queue,
-                 boolean hasAutocommitInCallbacks, JmsSenders jms) {
+                 boolean hasAutocommitInCallbacks, JmsSenders jms, Isolated isolated) {
+    }
+
+    /** Lockstep sees the isolation of an annotation, but not that of a template. */
+    static class Isolated {
+        @Transactional(isolation = Isolation.REPEATABLE_READ)
+        public void repeatableRead(Runnable body) {
+            body.run();
+        }
+
+        @Transactional(isolation = Isolation.SERIALIZABLE)
+        public void serializable(Runnable body) {
+            body.run();
+        }
     }
 
     /** The application's listener for the phase runs the action. */
@@ -64,6 +80,8 @@ final class ProgramRun {
     private boolean isSpoilt;
     /** Whether the program has saved an entity outside a real transaction. A send behind it may be refused, although it goes alone. */
     private boolean hasLateEntity;
+    /** Whether a method has asked for more isolation than the listener's transaction had. */
+    private boolean wasTooWeak;
     /** Null before the first. */
     private Note latestNote;
 
@@ -90,6 +108,20 @@ final class ProgramRun {
         reply.isPushed = true;
         ofListener.hasPushed = true;
         return reply.name;
+    }
+
+    /** What an error handler sends for this program. */
+    String report() {
+        return program.seed() + "-report";
+    }
+
+    /** @param reports whether the error handler of JMS listeners sends a report */
+    void noteEnd(boolean isDead, boolean reports) {
+        ofListener.hasFailed = isDead;
+        books.enter(report(), null, false).isSentAlone = isDead && reports && program.start().isJms();
+        if (wasTooWeak && !isDead) {
+            books.noteFault("the listener has committed after a method was refused its isolation");
+        }
     }
 
     private void runCaught(List<Statement> body, Place place, Phases phases) {
@@ -183,7 +215,7 @@ final class ProgramRun {
     }
 
     private void push(Entry entry, Program.Sender sender, Place place) {
-        if (sender.isJms() && !bindsJms(place)) {
+        if (sender == Program.Sender.JMS_SEND_AND_RECEIVE || (sender.isJms() && !bindsJms(place))) {
             sendAlone(entry, sender);
             return;
         }
@@ -212,7 +244,11 @@ final class ProgramRun {
     /** Uses no transacted session, such as a listener's, because Spring decides when that commits. */
     private void sendAlone(Entry entry, Program.Sender sender) {
         try {
-            if (program.start() == Program.Start.JMS_LISTENER || sender == Program.Sender.JMS_TRANSACTED) {
+            if (sender == Program.Sender.JMS_SEND_AND_RECEIVE) {
+                if (!beans.jms().ask(entry.name)) {
+                    books.noteFault(entry.name + " has got no reply");
+                }
+            } else if (program.start().isJms() || sender == Program.Sender.JMS_TRANSACTED) {
                 beans.jms().sendInOwnSession(entry.name);
             } else {
                 beans.jms().send(sender, entry.name);
@@ -283,6 +319,7 @@ final class ProgramRun {
         private final Phases outerPhases;
         private final int firstEntry = books.size();
         private Place place;
+        private boolean hasBegun;
         private boolean hasReturned;
 
         Call(Program.Method method, Place outer, Phases outerPhases) {
@@ -293,12 +330,17 @@ final class ProgramRun {
         }
 
         void run() {
-            TransactionTemplate template = new TransactionTemplate(method.hasOtherManager() ? beans.otherManager() : beans.manager());
-            template.setPropagationBehavior(method.propagation().value());
-            template.setReadOnly(method.isReadOnly());
+            Runnable body = () -> runBody((DefaultTransactionStatus) TransactionAspectSupport.currentTransactionStatus());
             try {
-                template.executeWithoutResult(status -> runBody((DefaultTransactionStatus) status));
+                switch (method.isolation()) {
+                    case REPEATABLE_READ -> beans.isolated().repeatableRead(body);
+                    case SERIALIZABLE -> beans.isolated().serializable(body);
+                    default -> runInTemplate();
+                }
             } catch (RuntimeException failure) {
+                if (!hasBegun && String.valueOf(failure.getMessage()).contains("@Transactional(isolation")) {
+                    wasTooWeak = true;
+                }
                 if (hasReturned && declares()) {
                     checkRefusal(failure, place);
                 }
@@ -307,8 +349,25 @@ final class ProgramRun {
             }
         }
 
+        private void runInTemplate() {
+            TransactionTemplate template = new TransactionTemplate(method.hasOtherManager() ? beans.otherManager() : beans.manager());
+            template.setPropagationBehavior(method.propagation().value());
+            template.setReadOnly(method.isReadOnly());
+            template.executeWithoutResult(status -> runBody((DefaultTransactionStatus) status));
+        }
+
+        private void checkIsolation(DefaultTransactionStatus status) {
+            boolean isOwed = status.isNewTransaction() || (place.declared() != null && place.declared().root() == ofListener);
+            if (method.isolation() != Isolation.DEFAULT && isOwed
+                    && beans.jdbc().execute(Connection::getTransactionIsolation) < method.isolation().value()) {
+                books.noteFault("a method has run below " + method.isolation());
+            }
+        }
+
         private void runBody(DefaultTransactionStatus status) {
+            hasBegun = true;
             place = placeIn(status);
+            checkIsolation(status);
             ProgramRun.this.run(method.body(), place, status.isNewSynchronization() ? ownPhases(status) : outerPhases);
             if (method.setsRollbackOnly()) {
                 status.setRollbackOnly();

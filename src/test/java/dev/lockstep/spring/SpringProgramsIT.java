@@ -11,6 +11,7 @@ import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import dev.lockstep.testing.Tier;
+import jakarta.jms.ConnectionFactory;
 import jakarta.persistence.EntityManagerFactory;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -22,24 +23,34 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.IsolationLevelDataSourceRouter;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.jms.annotation.JmsListener;
+import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
+import org.springframework.jms.config.JmsListenerEndpointRegistry;
+import org.springframework.jms.config.SimpleJmsListenerEndpoint;
+import org.springframework.jms.core.JmsTemplate;
 import org.springframework.messaging.handler.annotation.SendTo;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.event.TransactionPhase;
 import org.springframework.transaction.event.TransactionalEventListener;
 
@@ -48,6 +59,21 @@ class SpringProgramsIT extends OnSharedServer {
     @AutoConfigurationPackage(basePackageClasses = Row.class)
     static class Listeners {
         final Map<Integer, ProgramRun> waiting = new ConcurrentHashMap<>();
+        final Set<String> requests = ConcurrentHashMap.newKeySet();
+
+        /** In a transacted session, the next failure would roll a report back, as with any broker. */
+        @Bean
+        static DefaultJmsListenerContainerFactory jmsListenerContainerFactory(ConnectionFactory factory, JmsTemplate jms,
+                @Value("${reports}") boolean reports, @Value("${messages}") String messages) {
+            DefaultJmsListenerContainerFactory containers = new DefaultJmsListenerContainerFactory();
+            containers.setConnectionFactory(factory);
+            containers.setReceiveTimeout(200L);
+            containers.setSessionTransacted(!reports);
+            if (reports) {
+                containers.setErrorHandler(failure -> jms.convertAndSend(messages, ProgramRun.LATEST.get().report()));
+            }
+            return containers;
+        }
 
         @LockstepListener(queue = "${queue}", group = "g")
         void run(int seed) {
@@ -87,6 +113,18 @@ class SpringProgramsIT extends OnSharedServer {
         }
     }
 
+    static class Replies {
+        @Autowired
+        private Listeners listeners;
+
+        @JmsListener(destination = "${requests}")
+        @Transactional(propagation = Propagation.NOT_SUPPORTED)
+        public String answer(String request) {
+            listeners.requests.add(request);
+            return request;
+        }
+    }
+
     /** Passes the log on, and notes each report of a loss in the books of the thread's program. */
     private static final class LossReports extends PrintStream {
         LossReports(OutputStream target) {
@@ -105,9 +143,10 @@ class SpringProgramsIT extends OnSharedServer {
     private final TestDatabase database = TestDatabase.ofTestServer();
     private final TestQueue jobs = new TestQueue("retryLimit", 0);
     private final TestQueue jmsJobs = new TestQueue("retryLimit", 0, "ordered", false);
+    private final TestQueue newJobs = new TestQueue("retryLimit", 0, "ordered", false);
     private final TestQueue messages = new TestQueue();
-    private final Application application =
-        new Application().withJms().with("queue", jobs.name()).with("jms-queue", jmsJobs.name()).with("messages", messages.name());
+    private final Application application = new Application().withJms().with("queue", jobs.name()).with("jms-queue", jmsJobs.name())
+        .with("messages", messages.name()).with("requests", messages.name() + "-requests");
 
     @SpringTest
     void withJdbc() {
@@ -143,7 +182,9 @@ class SpringProgramsIT extends OnSharedServer {
         int count = Integer.getInteger("programs.seeds", Tier.includesRelease() ? 2500 : 400);
         Integer only = Integer.getInteger("programs.seed");
         int[] seeds = only != null ? new int[] {only} : IntStream.range(0, count).map(n -> series * 1_000_000 + n).toArray();
+        boolean reports = series == 0 || series == 3;
         List<ProgramRun> runs;
+        Set<String> requests;
         PrintStream console = System.out;
         Logger client = Logger.getLogger("dev.lockstep.client");
         Level level = client.getLevel();
@@ -153,14 +194,15 @@ class SpringProgramsIT extends OnSharedServer {
         }
         System.setOut(new LossReports(only == null ? OutputStream.nullOutputStream() : console));
         try (ConfigurableApplicationContext context = application.with("spring.datasource.hikari.auto-commit", autoCommit)
-                .initializedBy(starting -> starting.getBeanFactory().addBeanPostProcessor(wrapping(wrapper)))
-                .start(Listeners.class)) {
+                .with("reports", reports).initializedBy(starting -> starting.getBeanFactory().addBeanPostProcessor(wrapping(wrapper)))
+                .start(Listeners.class, Replies.class, ProgramRun.Isolated.class)) {
             runs = run(context, seeds, autoCommit);
+            requests = context.getBean(Listeners.class).requests;
         } finally {
             System.setOut(console);
             client.setLevel(level);
         }
-        assertRule(runs);
+        assertRule(runs, requests, reports);
     }
 
     private static BeanPostProcessor wrapping(UnaryOperator<DataSource> wrapper) {
@@ -179,33 +221,48 @@ class SpringProgramsIT extends OnSharedServer {
         ProgramRun.Beans beans = new ProgramRun.Beans(context.getBean(LockstepTemplate.class), context.getBean(JdbcTemplate.class),
             jpa == null ? null : SharedEntityManagerCreator.createSharedEntityManager(jpa),
             context.getBean(PlatformTransactionManager.class), other, context, messages.name(), jpa != null && autoCommit,
-            new JmsSenders(context, messages.name()));
+            new JmsSenders(context, messages.name()), context.getBean(ProgramRun.Isolated.class));
         List<ProgramRun> runs = IntStream.of(seeds).mapToObj(seed -> new ProgramRun(Program.of(seed, jpa != null), beans)).toList();
 
         Map<Integer, ProgramRun> waiting = context.getBean(Listeners.class).waiting;
-        runs.stream().filter(run -> run.program.start() != Start.REQUEST).forEach(run -> {
+        runs.stream().filter(run -> Set.of(Start.LOCKSTEP_LISTENER, Start.JMS_LISTENER).contains(run.program.start())).forEach(run -> {
             waiting.put(run.program.seed(), run);
             (run.program.start() == Start.JMS_LISTENER ? jmsJobs : jobs).push(run.program.seed());
         });
         runs.stream().filter(run -> run.program.start() == Start.REQUEST).forEach(ProgramRun::runAsRequest);
         await().atMost(Duration.ofMinutes(3)).until(() -> waiting.isEmpty() && jobs.depth("g") == 0 && jmsJobs.depth(Ack.QUEUE_MODE) == 0);
+        runs.stream().filter(run -> run.program.start() == Start.NEW_JMS_LISTENER).forEach(run -> runInNewListener(context, run));
         return runs;
     }
 
-    private void assertRule(List<ProgramRun> runs) {
+    private void runInNewListener(ConfigurableApplicationContext context, ProgramRun run) {
+        JmsListenerEndpointRegistry registry = context.getBean(JmsListenerEndpointRegistry.class);
+        SimpleJmsListenerEndpoint endpoint = new SimpleJmsListenerEndpoint();
+        endpoint.setId("program " + run.program.seed());
+        endpoint.setDestination(newJobs.name());
+        endpoint.setMessageListener(message -> run.runAsListener());
+        newJobs.push(run.program.seed());
+        registry.registerListenerContainer(endpoint, context.getBean(DefaultJmsListenerContainerFactory.class), true);
+        await().until(() -> newJobs.depth(Ack.QUEUE_MODE) == 0);
+        CompletableFuture<Boolean> stopped = new CompletableFuture<>();
+        registry.getListenerContainer(endpoint.getId()).stop(() -> stopped.complete(true));
+        await().until(stopped::isDone);
+    }
+
+    private void assertRule(List<ProgramRun> runs, Set<String> requests, boolean reports) {
         SqlSession.awaitMoved(database, messages.name());
         Set<String> rows = Set.copyOf(Row.names());
-        Set<String> sent = new HashSet<>();
+        Set<String> sent = new HashSet<>(requests);
         messages.drain("g").forEach(message -> assertTrue(sent.add(message), message + " was sent twice"));
         sent.addAll(database.texts("delete from lockstep.timer where queue_name = ? returning timer_key", messages.name()));
         Set<String> dead = Set.copyOf(database.texts(
-            "select payload from lockstep.dead_letter d join lockstep.queue q on q.id = d.queue_id where q.name in (?, ?)",
-            jobs.name(), jmsJobs.name()));
+            "select payload from lockstep.dead_letter d join lockstep.queue q on q.id = d.queue_id where q.name in (?, ?, ?)",
+            jobs.name(), jmsJobs.name(), newJobs.name()));
         assertFalse(runs.size() > 100 && sent.size() < runs.size() / 5, "only " + sent.size() + " messages were stored");
 
         List<String> broken = new ArrayList<>();
         for (ProgramRun run : runs) {
-            run.ofListener.hasFailed = dead.contains(Integer.toString(run.program.seed()));
+            run.noteEnd(dead.contains(Integer.toString(run.program.seed())), reports);
             List<String> violations = run.books.violations(rows, sent);
             if (!violations.isEmpty()) {
                 broken.add("-Dprograms.seed=" + run.program.seed() + " " + violations + "\n" + run.program);
