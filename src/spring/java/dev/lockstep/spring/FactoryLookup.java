@@ -40,7 +40,7 @@ record FactoryLookup(ConfigurableListableBeanFactory beans) {
     }
 
     Optional<String> nameOf(Object bean) {
-        return Stream.of(beans.getSingletonNames()).filter(name -> singleton(name).filter(bean::equals).isPresent()).findFirst();
+        return Stream.of(beans.getSingletonNames()).filter(name -> singleton(name).orElse(null) == bean).findFirst();
     }
 
     /** @param countsFields whether to ask the bean's configuration class too, which may also define another broker's own factory */

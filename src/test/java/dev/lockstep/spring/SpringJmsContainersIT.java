@@ -102,7 +102,7 @@ class SpringJmsContainersIT extends OnSharedServer {
                 return new TransactionAwareConnectionFactoryProxy(own);
             } else if (kind.equals("proxy")) {
                 return (ConnectionFactory) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {ConnectionFactory.class},
-                    (self, method, arguments) -> method.getName().equals("equals") ? self == arguments[0] : method.invoke(own, arguments));
+                    (self, method, arguments) -> method.invoke(own, arguments));
             } else if (kind.equals("connected")) {
                 CachingConnectionFactory cache = new CachingConnectionFactory(own);
                 cache.createConnection().close();
