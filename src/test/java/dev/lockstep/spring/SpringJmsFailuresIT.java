@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.MDC;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -79,7 +80,7 @@ class SpringJmsFailuresIT extends OnSharedServer {
 
     static class Watchers {
         @Bean
-        ObservationRegistry observations(Shop shop) {
+        ObservationRegistry observations(ObjectProvider<Shop> shop) {
             ObservationRegistry registry = ObservationRegistry.create();
             registry.observationConfig().observationHandler(new ObservationHandler<Observations.Processing>() {
                 @Override
@@ -89,7 +90,7 @@ class SpringJmsFailuresIT extends OnSharedServer {
 
                 @Override
                 public void onStart(Observations.Processing context) {
-                    shop.seen.add(context.getGetter().get(context.getCarrier(), "traceparent"));
+                    shop.getObject().seen.add(context.getGetter().get(context.getCarrier(), "traceparent"));
                 }
             });
             return registry;
@@ -148,7 +149,8 @@ class SpringJmsFailuresIT extends OnSharedServer {
     void aFullQueueCountsNoAttempt() {
         try (ConfigurableApplicationContext context = start("auto", SpringJmsListenersIT.Containers.class)) {
             replies.push("first");
-            await().until(() -> replies.tryPush("more") == 429);
+            await().untilAsserted(() ->
+                assertThrows(QueueFullDataAccessException.class, () -> Application.push(context, replies.name(), 2)));
             jobs.push("send");
             await().until(() -> context.getBean(Shop.class).calls.size() >= 2 || !jobs.deadLetters().isEmpty());
 
