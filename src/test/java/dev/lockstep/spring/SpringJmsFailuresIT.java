@@ -206,7 +206,7 @@ class SpringJmsFailuresIT extends OnSharedServer {
                 Map.of("items", List.of(Map.of("queue", jobs.name(), "payload", "look", "headers", Map.of("tenant", "ann")))),
                 Map.of("traceparent", TRACE));
             await().until(() -> seen.size() == 4);
-            context.getBean(JmsTemplate.class).convertAndSend(jobs.name(), "look", message -> {
+            context.getBean(JmsTemplate.class).convertAndSend(jobs.name(), "see", message -> {
                 message.setStringProperty("tenant", "bob");
                 message.setStringProperty("traceparent", TRACE);
                 return message;
