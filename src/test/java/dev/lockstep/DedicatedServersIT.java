@@ -10,6 +10,7 @@ import org.junit.platform.suite.api.Suite;
 @Suite
 @SelectClasses(names = {
     "dev.lockstep.platform.security.SecurityIT",
+    "dev.lockstep.jms.LargeTopicIT",
     "dev.lockstep.model.FaultyModelIT",
     "dev.lockstep.model.MissingIndexIT",
     "dev.lockstep.observe.MonitoringIT",

@@ -37,6 +37,11 @@ public record Claim(Candidate candidate, long start, long end, long deliverFrom,
         return mayHaveGaps() ? matches().size() : end - deliverFrom + 1;
     }
 
+    /** How many messages it delivers before this one of them. */
+    long messagesBefore(long offset) {
+        return mayHaveGaps() ? matches().indexOf(offset) : offset - deliverFrom;
+    }
+
     /** Its parts without gaps. */
     Stream<Claim> runs() {
         return !mayHaveGaps() ? Stream.of(this)

@@ -212,6 +212,22 @@ public final class ClaimDecision {
         }
     }
 
+    /** Whether it is a handler's, and a candidate has ever had a large message. */
+    public boolean mayNeedMemory() {
+        return candidates.stream().anyMatch(candidate -> request.memory().isLarge(candidate.largestMessage()));
+    }
+
+    /** Ends a claim before its first large message. If it begins with that, it keeps only that one, and only with its memory. */
+    void fitIntoMemory(Claim claim, long offset, long size) {
+        long before = claim.messagesBefore(offset);
+        if (before > 0 || request.memory().admits(claim.partitionId(), size, true)) {
+            claims.set(claims.indexOf(claim), claim.first(Math.max(1, before)));
+        } else {
+            claims.remove(claim);
+            later.add(new Later(claim.partitionId(), request.memory().retryIn().orElseThrow()));
+        }
+    }
+
     /** Says what the messages of the shared partition count for. */
     public void countFor(Limits.Key key) {
         sharedLimit = key;

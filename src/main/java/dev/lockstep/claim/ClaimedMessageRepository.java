@@ -5,6 +5,7 @@ import dev.lockstep.message.AttributesRepository;
 import dev.lockstep.message.CancellationRepository;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.ConcurrentChangeException;
+import dev.lockstep.platform.database.PayloadRows;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
@@ -45,8 +46,26 @@ public class ClaimedMessageRepository {
         cross join lateral (select * from lockstep.message where partition_id = ? and message_offset = a.message_offset offset 0) m"""
         .formatted(TTL);
 
+    private static final String FIRST_LARGE = """
+        select m.message_offset, m.bytes
+        from unnest(?, ?) as a (first, last)
+        cross join lateral (
+            select message_offset, %s as bytes
+            from lockstep.message where partition_id = ? and message_offset between a.first and a.last offset 0) m
+        where m.bytes >= %d order by m.message_offset limit 1""".formatted(PayloadRows.MESSAGE, MessageMemory.LARGE);
+
+    record Large(long offset, long bytes) {
+    }
+
     @Inject
     private PayloadCipher cipher;
+
+    /** Adds the statement that finds the first large message of a claim. It reads no payload. */
+    Rows<Large> firstLarge(Pipeline pipeline, Claim claim) {
+        List<Claim> runs = claim.runs().toList();
+        return pipeline.query(FIRST_LARGE, row -> new Large(row.getLong("message_offset"), row.getLong("bytes")),
+            SqlArray.bigints(runs, Claim::deliverFrom), SqlArray.bigints(runs, Claim::end), claim.partitionId());
+    }
 
     /**
      * Adds the statement that reads the batches of ordered partitions. It fails as contention if a message was cancelled after it was

@@ -39,7 +39,7 @@ import java.util.regex.Pattern;
  */
 public record PopRequest(int batch, int partitions, boolean waits, long timeoutMillis, String group, boolean autoAck,
                          long leaseSeconds, Subscription subscription, boolean conflation, String where, String whereFault,
-                         Autopilot autopilot, int perPartition, int maxUnordered) {
+                         Autopilot autopilot, int perPartition, int maxUnordered, MessageMemory memory) {
     private static final Pattern INTEGER = Pattern.compile("[+-]?[0-9]{1,30}");
 
     /** Whether the client leaves sizes to the server. */
@@ -48,7 +48,8 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
     /** A pop without a filter that says its sizes. */
     public PopRequest(int batch, int partitions, boolean waits, long timeoutMillis, String group, boolean autoAck, long leaseSeconds,
                       Subscription subscription, boolean conflation) {
-        this(batch, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, null, null, Autopilot.OFF, 0, 0);
+        this(batch, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, null, null, Autopilot.OFF, 0, 0,
+            MessageMemory.NONE);
     }
 
     /**
@@ -100,7 +101,8 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
             filter.flatMap(Where::fault).orElse(null),
             Autopilot.OFF,
             (int) number(query, "perPartition", 0, 1, Integer.MAX_VALUE),
-            (int) number(query, "maxUnordered", 0, 1, Integer.MAX_VALUE));
+            (int) number(query, "maxUnordered", 0, 1, Integer.MAX_VALUE),
+            MessageMemory.NONE);
     }
 
     /** The pop of a handler in the server: it leases up to a batch of one partition, and waits without a timeout. */
@@ -111,7 +113,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
         boolean autoAck = false;
         boolean conflation = false;
         return new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, new Subscription(mode, null),
-            conflation, where, null, Autopilot.OFF, batch, 0);
+            conflation, where, null, Autopilot.OFF, batch, 0, MessageMemory.NONE);
     }
 
     /** A query parameter as it was sent, empty if it is absent. */
@@ -187,7 +189,13 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
 
     private PopRequest sized(int messages, int claimed, Autopilot by) {
         return new PopRequest(messages, claimed, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, where,
-            whereFault, by, perPartition, maxUnordered);
+            whereFault, by, perPartition, maxUnordered, memory);
+    }
+
+    /** The same request for one claim of a handler. */
+    public PopRequest reserving(MessageMemory ofClaim) {
+        return new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, where,
+            whereFault, autopilot, perPartition, maxUnordered, ofClaim);
     }
 
     /** Whether it may get the messages of a group with this filter, which is null for none. */
@@ -199,7 +207,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
     public PopRequest discovering() {
         long seconds = leaseSeconds > 0 ? leaseSeconds : DISCOVERY_LEASE_SECONDS;
         return new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck, seconds, subscription, conflation, where,
-            whereFault, autopilot, perPartition, maxUnordered);
+            whereFault, autopilot, perPartition, maxUnordered, memory);
     }
 
     /**
@@ -208,7 +216,8 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
      */
     public PopRequest waitingFrom(Instant start) {
         return !subscription.mode().isNew() ? this : new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck,
-            leaseSeconds, new Subscription(SubscriptionMode.NEW, start), conflation, where, whereFault, autopilot, perPartition, maxUnordered);
+            leaseSeconds, new Subscription(SubscriptionMode.NEW, start), conflation, where, whereFault, autopilot, perPartition, maxUnordered,
+            memory);
     }
 
     /** Why the parameters contradict each other, null if they do not (contract section B.3). */

@@ -2,9 +2,11 @@ package dev.lockstep.hold;
 
 import dev.lockstep.claim.ClaimedMessageRepository;
 import dev.lockstep.claim.Claims.MessageRow;
+import dev.lockstep.claim.MessageMemory;
 import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.cursor.LeaseId;
 import dev.lockstep.hold.HeldRepository.DatabaseSession;
+import dev.lockstep.platform.database.PayloadRows;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -39,10 +42,11 @@ public class FastClaimRepository extends PipelineRepository {
     private static final long AGING_SECONDS = 120;
 
     private static final String TAKE_NEXT = """
-        select ?::bigint as partition_id, partition, next_offset, message_offset, message_id, transaction_id, payload, created_at,
-            encrypted, trace_id, producer_sub, trace_context, headers
+        select ?::bigint as partition_id, partition, next_offset, message_offset, message_id, transaction_id, created_at, encrypted,
+            trace_id, producer_sub, trace_context, headers, is_large, case when not is_large then payload end as payload
         from lockstep.take_next_message(?, ?::tid, ?::xid, ?, ?, ?::bigint)
-        where message_offset is not null""";
+        cross join lateral (select %s >= %d as is_large) size
+        where message_offset is not null""".formatted(PayloadRows.MESSAGE, MessageMemory.LARGE);
 
     /** The outcome of a fast claim. */
     sealed interface Next {
@@ -55,7 +59,9 @@ public class FastClaimRepository extends PipelineRepository {
         /** The general claim has to look, and must follow. */
         UNDECIDED,
         /** No key of this node opens the message. The transaction must be rolled back. */
-        UNREADABLE
+        UNREADABLE,
+        /** The message was not read, because it needs {@link MessageMemory}. The transaction must be rolled back. */
+        LARGE
     }
 
     @Inject
@@ -94,22 +100,27 @@ public class FastClaimRepository extends PipelineRepository {
         Long retention = version.retentionSeconds();
         Pipeline pipeline = new Pipeline();
         Supplier<DatabaseSession> beforeHandler = sessions.sessionBeforeHandler(pipeline);
-        Rows<Optional<HeldMessage.Taken>> held = pipeline.call(TAKE_NEXT, row -> {
+        Rows<Function<DatabaseSession, Next>> held = pipeline.call(TAKE_NEXT, row -> {
+            if (row.getBoolean("is_large")) {
+                return session -> NotHeld.LARGE;
+            }
             String partition = row.getString("partition");
             // the message does not wait, so its time to live is not needed
             MessageRow message = ClaimedMessageRepository.message(row, 0,
                 (id, payload) -> cipher.decryptForConsumer(payload, new PayloadCipher.Place(tenant, queue, partition, id)));
+            if (!message.isReadable()) {
+                return session -> NotHeld.UNREADABLE;
+            }
             long offset = message.offset();
-            return !message.isReadable() ? Optional.empty()
-                : Optional.of(new HeldMessage.Taken(message.popped(queue, partition, 1, 0, lease.text(), cursor.group()), cursor,
-                    lease.token(), offset - 1, offset, row.getLong("next_offset") - offset - 1));
+            HeldMessage.Taken taken = new HeldMessage.Taken(message.popped(queue, partition, 1, 0, lease.text(), cursor.group()), cursor,
+                lease.token(), offset - 1, offset, row.getLong("next_offset") - offset - 1, MessageMemory.NONE);
+            return session -> new Held(new HeldMessage.Locked(taken, session, true, null));
         }, cursor.partitionId(), version.queueId(), version.place(), version.writer(), cursor.partitionId(), cursor.group(),
             retention == null ? null : Long.toString(retention - AGING_SECONDS));
         pipeline.command(HeldRepository.GUARD);
         pipeline.command(HeldRepository.SAVEPOINT);
         run(pipeline);
         DatabaseSession session = beforeHandler.get();
-        return held.first().map(read -> read.<Next>map(taken -> new Held(new HeldMessage.Locked(taken, session, true, null)))
-            .orElse(NotHeld.UNREADABLE)).orElse(NotHeld.UNDECIDED);
+        return held.first().map(read -> read.apply(session)).orElse(NotHeld.UNDECIDED);
     }
 }

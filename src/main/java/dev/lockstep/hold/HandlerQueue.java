@@ -3,6 +3,7 @@ package dev.lockstep.hold;
 import dev.lockstep.claim.Candidate;
 import dev.lockstep.claim.ClaimDecision;
 import dev.lockstep.claim.Delivery;
+import dev.lockstep.claim.MessageMemory;
 import dev.lockstep.claim.PopRequest;
 import dev.lockstep.claim.PopTarget;
 import dev.lockstep.group.SubscriptionMode;
@@ -25,7 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +89,7 @@ public final class HandlerQueue {
     private volatile boolean allowsPrefetch;
     /** Until when the filter of the group need not be compared again, by {@link System#nanoTime()}. */
     private volatile long admittedUntil = System.nanoTime();
+    private volatile long expectsLargeUntil = System.nanoTime();
     private Set<Long> upcoming = Set.of();
 
     private HandlerQueue(Factory node, PopTarget target, PopRequest request) {
@@ -149,36 +151,49 @@ public final class HandlerQueue {
         return allowsPrefetch;
     }
 
+    /** Whether a claim in a handler's transaction has lately met a large message, which the fast claim would take in vain. */
+    public boolean expectsLarge() {
+        return System.nanoTime() - expectsLargeUntil < 0;
+    }
+
+    void noteLarge() {
+        expectsLargeUntil = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
+    }
+
     /** Leases messages of any partition, as a client's pop does. */
     public List<HeldMessage> pop(int most) {
         if (request.where() != null) {
             // a pop with a filter creates no queue
             open();
         }
-        return lease(() -> node.pops.attempt(Caller.ANONYMOUS, target, request.withBatch(most))).messages();
+        return lease(most, false, one -> node.pops.attempt(Caller.ANONYMOUS, target, one)).messages();
     }
 
     /** Leases messages of a partition that the caller has, in a transaction of its own. */
     public Found lease(long partitionId, int most) {
-        return lease(() -> node.pops.attempt(index(), request.withBatch(most), partitionId));
+        return lease(most, false, one -> node.pops.attempt(index(), one, partitionId));
+    }
+
+    /** The same for messages that have to wait behind others. It stops before a large one. */
+    public Found prefetch(long partitionId, int most) {
+        return lease(most, true, one -> node.pops.attempt(index(), one, partitionId));
     }
 
     /** Leases one particular message of a work queue, if it is due. */
     Found leaseOffset(long offset) {
-        return lease(() -> node.pops.claimAlone(new PopCall(Caller.DEFAULT_TENANT, request.withBatch(1),
+        return lease(1, false, one -> node.pops.claimAlone(new PopCall(Caller.DEFAULT_TENANT, one,
             new PopCall.Named(PopTarget.partition(name(), Push.DEFAULT_PARTITION), List.of(offset)))));
     }
 
     /** See {@link HeldRepository#firstRetry}. */
-    Optional<HeldRepository.PendingRetry> firstRetry(@Nullable HeldMessage own, boolean orAnyFailed) {
-        return node.transactions.call(() -> node.held.firstRetry(Caller.DEFAULT_TENANT, name(), request.group(),
-            Optional.ofNullable(own).map(held -> new HeldRepository.Own(held.partitionId(), held.message().offset(), held.token())),
-            orAnyFailed));
+    Optional<HeldRepository.PendingRetry> firstRetry(Optional<HeldRepository.Own> own, boolean orAnyFailed) {
+        return node.transactions.call(() -> node.held.firstRetry(Caller.DEFAULT_TENANT, name(), request.group(), own, orAnyFailed));
     }
 
-    private Found lease(Supplier<Delivery> pop) {
+    private Found lease(int most, boolean isPrefetch, Function<PopRequest, Delivery> pop) {
+        MessageMemory memory = new MessageMemory(this, isPrefetch);
         try {
-            Delivery delivery = pop.get();
+            Delivery delivery = memory.during(() -> pop.apply(request.withBatch(most).reserving(memory)), claimed -> !claimed.isEmpty());
             for (Candidate candidate : delivery.decision().candidates()) {
                 hasLimits = candidate.limits() != null;
                 isWorkQueue = candidate.sharing() != null;
@@ -186,7 +201,7 @@ public final class HandlerQueue {
             }
             return Found.of(new LeasedBatch(request, delivery).messages(), delivery.decision());
         } finally {
-            // the number of handlers limits what they hold
+            // its batch may have popped large messages for other callers
             CallMemory.release();
         }
     }

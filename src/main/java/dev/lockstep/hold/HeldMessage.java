@@ -2,6 +2,7 @@ package dev.lockstep.hold;
 
 import dev.lockstep.claim.Claim;
 import dev.lockstep.claim.Delivery;
+import dev.lockstep.claim.MessageMemory;
 import dev.lockstep.claim.PopRequest;
 import dev.lockstep.claim.PoppedMessage;
 import dev.lockstep.cursor.CursorKey;
@@ -34,12 +35,14 @@ public sealed interface HeldMessage {
      * @param committed the last offset that the group had settled
      * @param start the first offset that the claim took
      * @param behind how many messages were behind this one
+     * @param memory of its claim, in which a large message is alone
      */
-    record Taken(PoppedMessage message, CursorKey cursor, UUID token, long committed, long start, long behind) {
+    record Taken(PoppedMessage message, CursorKey cursor, UUID token, long committed, long start, long behind, MessageMemory memory) {
         static Taken of(Delivery delivery, PoppedMessage message) {
             Claim claim = delivery.claims().get(0);
             return new Taken(message, new CursorKey(claim.partitionId(), message.consumerGroup()), delivery.leaseToken(),
-                claim.candidate().nextRead() - 1, claim.start(), claim.candidate().nextOffset() - message.offset() - 1);
+                claim.candidate().nextRead() - 1, claim.start(), claim.candidate().nextOffset() - message.offset() - 1,
+                delivery.decision().request().memory());
         }
     }
 
@@ -173,6 +176,11 @@ public sealed interface HeldMessage {
 
     default PoppedMessage message() {
         return taken().message();
+    }
+
+    /** To be called when the message is settled or released. This is idempotent. */
+    default void releaseMemory() {
+        taken().memory().release();
     }
 
     default String group() {

@@ -6,6 +6,7 @@ import dev.lockstep.claim.ClaimDecision;
 import dev.lockstep.claim.ClaimDecision.Candidates;
 import dev.lockstep.claim.Claims;
 import dev.lockstep.claim.Delivery;
+import dev.lockstep.claim.MessageMemory;
 import dev.lockstep.claim.MessageSkipper;
 import dev.lockstep.claim.PopRepository;
 import dev.lockstep.claim.PopRequest;
@@ -74,12 +75,25 @@ public class HeldMessages {
      *
      * @param most how many, unless the queue counts crashes
      * @return empty if they must be leased first. No other transaction sees this claim, so limits would not count it; and a crash of the
-     *     server undoes it, so {@code maxDeliveries} would not count that. Only a lease stops before a payload that cannot be decrypted
+     *     server undoes it, so {@code maxDeliveries} would not count that. Only a lease stops before a payload that cannot be decrypted.
+     *     Also empty if the fast claim has met a large message, which a new transaction may lock
      */
     public Optional<Found> lock(HandlerQueue queue, long partitionId, int most) {
-        PopRequest request = queue.request().withBatch(most);
-        Next next = most == 1 && request.where() == null
+        MessageMemory memory = new MessageMemory(queue, false);
+        Optional<Found> locked = memory.during(() -> lock(queue, partitionId, queue.request().withBatch(most).reserving(memory)),
+            claimed -> claimed.filter(found -> !found.messages().isEmpty()).isPresent());
+        if (memory.hasAsked()) {
+            queue.noteLarge();
+        }
+        return locked;
+    }
+
+    private Optional<Found> lock(HandlerQueue queue, long partitionId, PopRequest request) {
+        Next next = request.batch() == 1 && request.where() == null && !queue.expectsLarge()
             ? fast.holdNext(Caller.DEFAULT_TENANT, queue.name(), request.group(), partitionId) : NotHeld.UNDECIDED;
+        if (next == NotHeld.LARGE) {
+            queue.noteLarge();
+        }
         if (next != NotHeld.UNDECIDED) {
             return next instanceof Held one ? Optional.of(new Found(List.of(one.message()), Recheck.ON_EVENT)) : Optional.empty();
         }
@@ -101,6 +115,7 @@ public class HeldMessages {
         if (mustLease) {
             return Optional.empty();
         }
+        pops.fitIntoMemory(decision);
         Found found = write(queue, partitionId, decision);
         return decision.cuts().isEmpty() ? Optional.of(found) : Optional.empty();
     }

@@ -83,7 +83,8 @@ public class PopService {
     private LostLeaseRepository lostLeases;
 
     /**
-     * Claims for each call what it would claim alone. A single call takes this thread's {@link CallMemory}, which its caller must release.
+     * Claims for each call what it would claim alone. A single call takes this thread's {@link CallMemory}, which its caller must release,
+     * unless it is a handler's.
      *
      * @param calls no two of which have the same ordered partition
      * @return for each call; empty if its messages are too large to share this transaction
@@ -176,13 +177,14 @@ public class PopService {
         if (company.holdsPartitions()) {
             decisions.forEach(ClaimDecision::withoutWaiting);
         }
-        if (isOnly) {
+        if (isOnly && !any.request().memory().isOfHandler()) {
             CallMemory.takeForMessages(decisions.get(0).bytes());
         }
         if (any.target() instanceof PopCall.Named named && !named.offsets().isEmpty()) {
             return List.of(Optional.of(claimChosen(decisions.get(0), named.offsets())));
         }
-        Predicate<ClaimDecision> fits = decision -> isOnly || decision.bytes() <= ClaimDecision.MAX_BATCHED_BYTES;
+        Predicate<ClaimDecision> fits = decision ->
+            isOnly || (decision.bytes() <= ClaimDecision.MAX_BATCHED_BYTES && !decision.mayNeedMemory());
         List<ClaimDecision> fitting = decisions.stream().filter(fits).toList();
         Iterator<Delivery> deliveries = fitting.isEmpty() ? Collections.emptyIterator() : write(fitting, company.isBatch()).iterator();
         return decisions.stream().map(decision -> fits.test(decision) ? Optional.of(deliveries.next()) : Optional.<Delivery>empty())

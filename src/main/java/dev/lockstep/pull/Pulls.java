@@ -5,6 +5,7 @@ import static dev.lockstep.platform.error.Refusal.require;
 import dev.lockstep.backlog.UnfinishedPartitions;
 import dev.lockstep.claim.Candidate;
 import dev.lockstep.claim.Delivery;
+import dev.lockstep.claim.MessageMemory;
 import dev.lockstep.claim.PopRequest;
 import dev.lockstep.claim.PopTarget;
 import dev.lockstep.claim.PoppedMessage;
@@ -116,9 +117,15 @@ public class Pulls {
 
     /** Leases the first of these messages that can be delivered to a consumer without a group. */
     public Optional<LeasedBatch> take(Caller caller, String queue, String partition, List<Long> offsets, long leaseSeconds) {
+        return take(caller, queue, partition, offsets, leaseSeconds, MessageMemory.NONE);
+    }
+
+    /** The same for a handler. */
+    public Optional<LeasedBatch> take(Caller caller, String queue, String partition, List<Long> offsets, long leaseSeconds,
+                                      MessageMemory memory) {
         require(!offsets.isEmpty() && offsets.size() <= Queues.MAX_OFFSETS && offsets.stream().allMatch(one -> one != null && one >= 0),
             "offsets must be 1 to " + Queues.MAX_OFFSETS + " numbers from 0");
-        PopRequest request = request("", leaseSeconds);
+        PopRequest request = request("", leaseSeconds).reserving(memory);
         long reached = -1;
         while (!pops.areClosed()) {
             Delivery delivery = pops.claimNamed(caller.tenant(), request,

@@ -74,6 +74,10 @@ final class Assignment {
     /** Tells the source that the slot is done. Only the first call counts. */
     void end(Ending ending) {
         if (!hasEnded.getAndSet(true)) {
+            // a list that is split keeps its messages
+            if (ending instanceof Done) {
+                messages.forEach(HeldMessage::releaseMemory);
+            }
             onEnd.accept(ending);
         }
     }

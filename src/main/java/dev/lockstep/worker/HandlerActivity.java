@@ -42,7 +42,12 @@ public final class HandlerActivity {
         }
     }
 
-    private record Failure(Running call, String error) {
+    /** Keeps no message, whose payload may be large. */
+    private record Failure(Seen call, long since) {
+        Seen seen(long now) {
+            return new Seen(Duration.ofNanos(now - since).toMillis(), call.partitionId(), call.partition(), call.transactionId(),
+                call.attempt(), call.error());
+        }
     }
 
     private final Map<CallState, Running> running = new ConcurrentHashMap<>();
@@ -86,7 +91,8 @@ public final class HandlerActivity {
             handled.increment();
         } else if (kind == Kind.RETRIED || kind == Kind.DEAD_LETTERED) {
             failed.increment();
-            lastFailure = new Failure(new Running(message, attempt, System.nanoTime()), detail);
+            long now = System.nanoTime();
+            lastFailure = new Failure(new Running(message, attempt, now).seen(now, detail), now);
         }
     }
 
@@ -96,6 +102,6 @@ public final class HandlerActivity {
         List<Running> calls = running.values().stream().sorted(Comparator.comparingLong(call -> call.since() - now)).toList();
         return new Report(plan.queue(), plan.group(), plan.name(), plan.mode().name().toLowerCase(Locale.ROOT), plan.concurrency(),
             started, calls.size(), calls.stream().limit(MAX_MESSAGES).map(call -> call.seen(now, null)).toList(), handled.sum(), failed.sum(),
-            failure == null ? null : failure.call().seen(now, failure.error()), advice);
+            failure == null ? null : failure.seen(now), advice);
     }
 }

@@ -1,12 +1,13 @@
 package dev.lockstep.worker;
 
+import dev.lockstep.claim.MessageMemory;
 import dev.lockstep.hold.HandlerQueue;
 import dev.lockstep.hold.HandlerQueue.Found;
 import dev.lockstep.hold.HeldMessage;
+import dev.lockstep.hold.HeldMessage.LeasedBatch;
 import dev.lockstep.hold.HeldRepository.DatabaseSession;
 import dev.lockstep.hold.Recheck;
 import dev.lockstep.hold.RetryBarrier;
-import dev.lockstep.platform.json.CallMemory;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.queues.Picker;
 import dev.lockstep.worker.Assignment.Ending;
@@ -58,8 +59,15 @@ final class LeasingSource implements MessageSource {
             return Poll.nothing(Recheck.after(PAUSE));
         }
         Found leased = (worker.keepsOrder() ? barrier.poll(partitionId) : Optional.<Found>empty())
-            .orElseGet(() -> queue.lease(partitionId, queue.isShared(partitionId) ? wanted() : 1));
+            .orElseGet(() -> lease(partitionId));
         return accept(leased, ending -> queue.release(partitionId, ending.recheck()));
+    }
+
+    private Found lease(long partitionId) {
+        if (!queue.isShared(partitionId)) {
+            return queue.lease(partitionId, 1);
+        }
+        return buffer.size() == 0 ? queue.lease(partitionId, wanted()) : queue.prefetch(partitionId, wanted());
     }
 
     /** How many messages of a work queue to lease. Without prefetching, those of one call. */
@@ -96,13 +104,10 @@ final class LeasingSource implements MessageSource {
 
     private List<HeldMessage> pick(Picker selector) {
         HandlerPlan plan = worker.plan();
-        try {
-            return selector.next((partition, offsets) -> services.pulls()
-                    .take(Caller.ANONYMOUS, plan.queue(), partition, offsets, plan.leaseSeconds()).map(HeldMessage.LeasedBatch::messages),
-                leased -> leased.get(0).message().offset()).orElse(List.of());
-        } finally {
-            CallMemory.release();
-        }
+        MessageMemory memory = new MessageMemory(queue, false);
+        return memory.during(() -> selector.next((partition, offsets) -> services.pulls()
+                .take(Caller.ANONYMOUS, plan.queue(), partition, offsets, plan.leaseSeconds(), memory).map(LeasedBatch::messages),
+            leased -> leased.get(0).message().offset()), Optional::isPresent).orElse(List.of());
     }
 
     private Optional<Assignment> pop() {
@@ -124,6 +129,7 @@ final class LeasingSource implements MessageSource {
         }
         Found locked = begin(messages, () -> services.messages().lock(messages.get(0)));
         if (locked.messages().isEmpty()) {
+            messages.forEach(HeldMessage::releaseMemory);
             services.transaction().rollBack();
         }
         return new Poll(Assignment.of(locked.messages(), afterTransaction), locked.recheck());

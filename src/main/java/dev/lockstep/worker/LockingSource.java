@@ -44,6 +44,10 @@ final class LockingSource implements MessageSource {
     public Poll poll(long partitionId) {
         int most = repeatedAlone.containsKey(partitionId) ? 1 : worker.plan().messagesPerCall();
         Optional<Found> locked = lock(partitionId, most);
+        if (locked.isEmpty() && queue.expectsLarge()) {
+            // the fast claim has left a large message to the general one
+            locked = lock(partitionId, most);
+        }
         if (locked.filter(found -> found.messages().isEmpty() && found.recheck().equals(Recheck.NOW)).isPresent()) {
             // the first transaction had to create or move the cursor
             locked = lock(partitionId, most);

@@ -164,9 +164,10 @@ final class PrefetchBuffer {
         return messages.stream().flatMap(held -> Stream.ofNullable(leases.get(held.token()))).map(Leased::lease).distinct().toList();
     }
 
-    /** Stops renewing the lease for these messages. From now on they count as lost. */
+    /** Stops renewing the lease for these messages, and releases their memory. From now on they count as lost. */
     synchronized void forget(List<HeldMessage> messages) {
         for (HeldMessage held : messages) {
+            held.releaseMemory();
             Leased leased = leases.get(held.token());
             if (leased != null && leased.messages().remove(held.message().offset()) != null && leased.messages().isEmpty()) {
                 leases.remove(held.token());

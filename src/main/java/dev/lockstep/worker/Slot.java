@@ -30,8 +30,8 @@ final class Slot {
     private final RunningHandler worker;
     private final Shared shared;
     private final AtomicReference<State> state = new AtomicReference<>(State.IDLE);
-    /** Of the latest call. */
-    private volatile @Nullable Deadline deadline;
+    /** Of the latest call, until its thread returns: it refers to the messages, which may be large. */
+    private final AtomicReference<@Nullable Deadline> deadline = new AtomicReference<>();
     private volatile Runnable endWait = () -> { };
     private volatile SlotTurns.Turn turn;
 
@@ -97,12 +97,12 @@ final class Slot {
 
     /** After a stop has interrupted its call, the slot is busy until that returns. */
     boolean isBusy() {
-        Deadline latest = deadline;
+        Deadline latest = deadline.get();
         return state.get() == State.RUNNING || (worker.isAbandoned() && latest != null && latest.isOverdue());
     }
 
     void cutOff() {
-        Deadline latest = deadline;
+        Deadline latest = deadline.get();
         if (latest != null && state.get() == State.RUNNING) {
             try {
                 shared.threads().execute(() -> latest.cutOff(this::giveUpThread));
@@ -114,12 +114,12 @@ final class Slot {
     }
 
     boolean isBlocked() {
-        Deadline latest = deadline;
+        Deadline latest = deadline.get();
         return worker.isStarted() && latest != null && latest.blocksItsSlot();
     }
 
     void checkDeadline() {
-        Deadline latest = deadline;
+        Deadline latest = deadline.get();
         if (latest != null && latest.isDue()) {
             shared.threads().execute(() -> latest.expire(this::giveUpThread));
         } else if (latest != null) {
@@ -150,12 +150,7 @@ final class Slot {
         boolean waits = false;
         boolean yields = false;
         try {
-            while (!yields && watch.takenOver().isEmpty() && mayTake()) {
-                Optional<Assignment> taken = shared.dispatcher().next();
-                if (taken.isEmpty()) {
-                    break;
-                }
-                shared.mode().accept(taken.get(), watch);
+            while (!yields && watch.takenOver().isEmpty() && mayTake() && handleNext(watch)) {
                 yields = !own.mayGoOn();
             }
             waits = shared.resting() == State.WAITING && mayTake();
@@ -173,7 +168,16 @@ final class Slot {
                 shared.overdue().remove();
                 watch.takenOver().ifPresent(Deadline::markReturned);
             }
+            watch.forgetCall();
         }
+    }
+
+    /** Returns whether there was anything to do. */
+    private boolean handleNext(Watch watch) {
+        watch.forgetCall();
+        Optional<Assignment> taken = shared.dispatcher().next();
+        taken.ifPresent(messages -> shared.mode().accept(messages, watch));
+        return taken.isPresent();
     }
 
     /** Follows the calls of one thread. After a takeover, the slot goes on with another thread. */
@@ -183,11 +187,16 @@ final class Slot {
         @Override
         public void accept(Deadline ofCall) {
             latest = Optional.of(ofCall);
-            deadline = ofCall;
+            deadline.set(ofCall);
             if (worker.isAbandoned()) {
                 // the grace period of a stop has ended during the claim
                 cutOff();
             }
+        }
+
+        void forgetCall() {
+            latest.ifPresent(ofCall -> deadline.compareAndSet(ofCall, null));
+            latest = Optional.empty();
         }
 
         Optional<Deadline> takenOver() {

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
@@ -15,15 +16,17 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Decryption {
     private final Function<List<Long>, List<MessageRow>> reader;
+    private final BiPredicate<Item, Boolean> hasMemory;
     private final long wanted;
     private final long maxBytes;
     private final Set<Long> tried = new HashSet<>();
     private final Set<Long> unreadable = new HashSet<>();
     private final Map<Long, MessageRow> decrypted = new HashMap<>();
 
-    /** The pops take at most so many jobs, and so many bytes. */
-    Decryption(Function<List<Long>, List<MessageRow>> reader, long wanted, long bytes) {
+    /** The pops take at most so many jobs, and so many bytes. {@code hasMemory} is asked for each job, and told whether it is the first. */
+    Decryption(Function<List<Long>, List<MessageRow>> reader, BiPredicate<Item, Boolean> hasMemory, long wanted, long bytes) {
         this.reader = reader;
+        this.hasMemory = hasMemory;
         this.wanted = wanted;
         this.maxBytes = Math.max(bytes, ClaimDecision.MAX_BATCHED_BYTES);
     }
@@ -36,7 +39,8 @@ final class Decryption {
         HandOutDecision trial = decision.passing(unreadable);
         List<Item> next = new ArrayList<>();
         long bytes = 0;
-        while (next.size() < most && bytes < maxBytes && next.addAll(trial.take(1, maxBytes, any -> true))) {
+        while (next.size() < most && bytes < maxBytes
+            && next.addAll(trial.take(1, maxBytes, item -> hasMemory.test(item, next.isEmpty())))) {
             bytes += next.get(next.size() - 1).bytes();
         }
         List<Long> untried = next.stream().filter(Item::isEncrypted).map(Item::offset).filter(offset -> !tried.contains(offset)).toList();

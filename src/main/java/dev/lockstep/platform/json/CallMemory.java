@@ -25,13 +25,13 @@ public final class CallMemory {
     static final int MOST_WAITING = 8;
     private static final long WAIT_MILLIS = 10_000;
     /** Shorter, because a pop has locked cursors when it knows what it will read. */
-    private static final long WAIT_MILLIS_FOR_MESSAGES = 1_000;
+    static final long WAIT_MILLIS_FOR_MESSAGES = 1_000;
 
-    private static final CallMemory SHARED = new CallMemory((int) (Runtime.getRuntime().maxMemory() / 2 / UNIT));
+    static final CallMemory SHARED = new CallMemory((int) (Runtime.getRuntime().maxMemory() / 2 / UNIT));
     /** What the call on this thread has taken. */
     private static final ThreadLocal<int[]> TAKEN = new ThreadLocal<>();
 
-    private final int all;
+    final int all;
     private final Semaphore units;
 
     CallMemory(int units) {
