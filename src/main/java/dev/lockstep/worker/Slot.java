@@ -21,7 +21,7 @@ final class Slot {
      * @param resting the state of a slot without work
      */
     record Shared(HandlerQueue queue, MessageDispatcher dispatcher, BiConsumer<Assignment, Consumer<Deadline>> mode, LeaseReleases releases,
-                  SlotTurns turns, WorkerThreads threads, OverdueThreads overdue, State resting, Consumer<Throwable> failures) {
+                  SlotTurns.Bean turns, WorkerThreads threads, OverdueThreads overdue, State resting, Consumer<Throwable> failures) {
     }
 
     private static final System.Logger LOG = System.getLogger("dev.lockstep.worker.Worker");

@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -103,7 +104,7 @@ public class WorkerRuntime extends HandlerHost {
     private Settings settings;
     private final Map<HandlerDeployment, List<Worker>> deployed = new HashMap<>();
     private final Map<HandlerDeployment, Waiting> waiting = new ConcurrentHashMap<>();
-    private final SlotTurns sharedTurns = new SlotTurns();
+    private final SlotTurns sharedTurns = new SlotTurns(System::nanoTime);
     private final SharingNotice sharingNotice = new SharingNotice(System::nanoTime);
     /** As of the latest start or change. A server that is stopping may not tell it any more. */
     private int poolMax;
@@ -331,6 +332,11 @@ public class WorkerRuntime extends HandlerHost {
     /** What each handler of this node does. */
     public List<HandlerActivity.Report> reports() {
         return all().stream().map(Worker::report).toList();
+    }
+
+    /** Which beans hold the turns, if another has long waited for one. */
+    public Optional<String> shortageOfTurns() {
+        return sharedTurns.shortage();
     }
 
     private synchronized List<Worker> all() {
