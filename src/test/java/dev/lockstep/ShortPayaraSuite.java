@@ -22,6 +22,7 @@ import org.junit.platform.suite.api.Suite;
     "method:dev.lockstep.consumer.HandlerConsumersIT#aFailedListCountsAgainstNoMessage",
     "method:dev.lockstep.consumer.HandlerConsumersIT#aListThatFailsAtItsCommitCountsAgainstNoMessage",
     "method:dev.lockstep.consumer.ConsumerTimeoutsIT#aTimeoutRaisesTheStopSignalAndTheResultDoesNotCount",
+    "method:dev.lockstep.consumer.ConsumerTimeoutsIT#aHandlerLearnsThatItsInterruptedTransactionHasRolledBack",
     "method:dev.lockstep.jms.MessagingOnPayara#runsMessageDrivenBeans",
     "method:dev.lockstep.jms.MessagingOnPayara#aFailureCountsUnlessTheApplicationIsStopping",
     "method:dev.lockstep.programs.server.ServerProgramsOnPayara#aSampleOfGeneratedProgramsObeysTheRule",

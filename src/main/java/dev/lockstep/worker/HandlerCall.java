@@ -32,7 +32,7 @@ final class HandlerCall {
         + " or an operator has released or skipped it";
 
     /** What all calls share. */
-    record Services(ContextSteps steps, HandlerSqlRepository sql, HandlerMetrics metrics) {
+    record Services(ContextSteps steps, HandlerSqlRepository sql, HandlerMetrics metrics, OwnTransactions transactions) {
     }
 
     private final DeployedHandler handler;
@@ -114,7 +114,8 @@ final class HandlerCall {
 
     /** Runs code as one request of the application, with the message in the logging context. */
     Disposition inRequest(Supplier<Disposition> code, Function<Throwable, Disposition> failed) {
-        return application.mdc().call(mdcOfMessage(), () -> application.inRequest(code, failed));
+        return services.transactions().during(state,
+            () -> application.mdc().call(mdcOfMessage(), () -> application.inRequest(code, failed)));
     }
 
     private Map<String, String> mdcOfMessage() {

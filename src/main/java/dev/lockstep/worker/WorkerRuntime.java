@@ -76,6 +76,8 @@ public class WorkerRuntime extends HandlerHost {
     @Inject
     private HandlerMetrics metrics;
     @Inject
+    private OwnTransactions ownTransactions;
+    @Inject
     private WorkerThreads threads;
     @Inject
     private HandlerQueue.Factory queues;
@@ -144,7 +146,7 @@ public class WorkerRuntime extends HandlerHost {
         checkStarts();
         Worker.Services services = new Worker.Services(transactional, regular,
             new MessageSource.Services(messages, leases, renewals, releases, transaction, pulls),
-            new HandlerCall.Services(steps, sql, metrics), threads,
+            new HandlerCall.Services(steps, sql, metrics, ownTransactions), threads,
             Cell.bound(threads::isSuspended)::get, sharedTurns);
         List<Worker> workers = handlers.stream().map(handler -> {
             HandlerPlan plan = HandlerPlan.of(handler.type(), handler.options(), handler.handler() instanceof ListAdapter);

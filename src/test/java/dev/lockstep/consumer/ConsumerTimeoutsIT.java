@@ -101,6 +101,35 @@ class ConsumerTimeoutsIT implements Cases {
         aTimeoutLeavesNothingBehind(stuck);
     }
 
+    /** If the first transaction rolled back without an exception, the job would go on, and the second would record its progress. */
+    @Test
+    void aHandlerLearnsThatItsInterruptedTransactionHasRolledBack() {
+        assertHandlersCommit("own:swallowInterrupt; own:ok | ok", "0@2");
+    }
+
+    @Test
+    void aTransactionThatTheInterruptHasYetToStrikeRollsBack() {
+        assertHandlersCommit("swallowInterrupt:keepFlag; own:gate | ok", "0@2");
+    }
+
+    @Test
+    void aHandlersTransactionsBeforeAndAfterTheInterruptCommit() {
+        assertHandlersCommit("own:ok; swallowInterrupt; own:ok; throw | ok", "0@1", "0@1", "0@2");
+    }
+
+    @Test
+    void withoutAnInterruptACheckedExceptionStillCommits() {
+        assertHandlersCommit("own:throw | ok", "0@1", "0@2");
+    }
+
+    private static void assertHandlersCommit(String script, String... calls) {
+        Variants timed = Variants.of(new HandlerDriver()).with(Trait.TIMEOUT).where(variant -> !variant.has(Trait.LISTS));
+        timed.together(run -> run.concurrency(2).start(), run -> {
+            run.push(script).awaitSettled();
+            await().untilAsserted(() -> assertEquals(List.of(calls), run.committed().stream().sorted().toList()));
+        });
+    }
+
     @Test
     @EnabledIfSystemProperty(named = "test.server", matches = "payara")
     void saysWhyTimedOutCallsKeepTheirSlots() {

@@ -192,9 +192,14 @@ final class PayaraApi {
         return !(enlisted instanceof Collection<?> some && some.contains(connection));
     }
 
+    /** Unlike the transaction manager, this does not bring back what {@link #withoutTransaction} hides. */
+    Optional<Transaction> transactionOfThread() {
+        return Optional.ofNullable((Transaction) call(ofThread.getter(), connectionManager));
+    }
+
     /** The connection without XA on which the thread's transaction commits. */
     Optional<Object> connectionOfThread() {
-        return Optional.ofNullable(call(ofThread.getter(), connectionManager)).map(own -> call(connectionOfTransaction, own));
+        return transactionOfThread().map(own -> call(connectionOfTransaction, own));
     }
 
     /** Runs code while neither the thread nor its invocation has a transaction. Unlike a suspension, this delists no connection. */

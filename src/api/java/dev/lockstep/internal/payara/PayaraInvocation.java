@@ -3,6 +3,7 @@ package dev.lockstep.internal.payara;
 import static dev.lockstep.internal.payara.PayaraApi.call;
 import static dev.lockstep.internal.payara.PayaraApi.implement;
 
+import dev.lockstep.internal.TransactionStarts;
 import dev.lockstep.internal.payara.PayaraApi.Property;
 import jakarta.transaction.InvalidTransactionException;
 import jakarta.transaction.RollbackException;
@@ -274,6 +275,7 @@ public final class PayaraInvocation {
     private Object providing(Supplier<List<Object>> connections) {
         return implement(api.connectionList, (proxy, method, arguments) -> {
             PayaraCloseListener.installInTransaction(api);
+            api.transactionOfThread().ifPresent(TransactionStarts::report);
             return connections.get();
         });
     }

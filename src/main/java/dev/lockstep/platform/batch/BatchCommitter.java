@@ -1,5 +1,6 @@
 package dev.lockstep.platform.batch;
 
+import dev.lockstep.internal.TransactionStarts;
 import dev.lockstep.platform.contention.BatchTurn;
 import dev.lockstep.platform.contention.LockWait;
 import dev.lockstep.platform.database.DatabaseFailure;
@@ -139,7 +140,9 @@ public final class BatchCommitter<C extends BatchedCall, R> {
         List<PendingCall<C, R>> batch = selected;
         try {
             batch = inTurn(selected);
-            List<Optional<R>> results = batch.isEmpty() ? List.of() : commit.apply(batch.stream().map(PendingCall::call).toList());
+            List<C> calls = batch.stream().map(PendingCall::call).toList();
+            // the interrupt of a handler that leads the batch must not roll back the calls of others
+            List<Optional<R>> results = calls.isEmpty() ? List.of() : TransactionStarts.hide(() -> commit.apply(calls));
             for (int i = 0; i < results.size(); i++) {
                 batch.get(i).complete(results.get(i));
             }

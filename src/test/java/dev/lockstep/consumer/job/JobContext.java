@@ -34,7 +34,7 @@ public interface JobContext {
     /** Runs and commits on another connection, as {@code REQUIRES_NEW} does. */
     void inNewTransaction(SqlWork work) throws SQLException;
 
-    /** Runs both in a new transaction, which is declared as the manual advises for this kind of consumer. */
+    /** Runs both in a new transaction, which is declared in the usual way for this kind of consumer. */
     void inOwnTransaction(SqlWork first, Callable<?> rest) throws Exception;
 
     /** Empty in a variant with JDBC. */

@@ -88,12 +88,6 @@ public class ServerJobs {
         public void runInNewTransaction(JobContext.SqlWork work) throws SQLException {
             run(work);
         }
-
-        @Transactional(value = Transactional.TxType.REQUIRES_NEW, rollbackOn = Exception.class)
-        public void runInOwnTransaction(JobContext.SqlWork first, Callable<?> rest) throws Exception {
-            run(first);
-            rest.call();
-        }
     }
 
     /** For a message-driven bean. */
@@ -154,8 +148,12 @@ public class ServerJobs {
                 withConnection(first);
                 return true;
             }, rest);
-            if (isTransactional()) {
-                jobs.connections.runInOwnTransaction(first, rest);
+            if (isTransactional() && queue.endsWith("ordered")) {
+                jobs.transfers.bookApart(transfer);
+            } else if (isTransactional()) {
+                jobs.transfersBean.bookApart(transfer);
+            } else if (queue.contains("batch")) {
+                jobs.transfers.bookByHand(transfer);
             } else if (queue.endsWith("ordered")) {
                 jobs.transfers.book(transfer);
             } else {

@@ -1,22 +1,19 @@
 package dev.lockstep.consumer.server;
 
-import jakarta.annotation.Resource;
-import jakarta.ejb.SessionContext;
 import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
 
-/** The example of docs/stopping.md for an EJB. */
+/** An EJB with transactions of its own, which commit at a checked exception. */
 @Stateless
 public class TransfersBean {
-    @Resource
-    private SessionContext sessionContext;
-
     public void book(Transfers.Transfer transfer) throws Exception {
-        try {
-            transfer.debit();
-            transfer.credit();
-        } catch (Exception e) {
-            sessionContext.setRollbackOnly();
-            throw e;
-        }
+        transfer.debit();
+        transfer.credit();
+    }
+
+    @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
+    public void bookApart(Transfers.Transfer transfer) throws Exception {
+        book(transfer);
     }
 }

@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.internal.TransactionStarts;
 import dev.lockstep.platform.database.DatabaseException;
+import jakarta.transaction.Transaction;
+import java.lang.reflect.Proxy;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -53,6 +56,27 @@ class BatchCommitterTest {
     @Test
     void singleCallIsCommittedAtOnce() {
         assertEquals(Optional.of(14), withOneLane(DOUBLE).commit(Call.of(7)));
+    }
+
+    /** It would roll back with the handler's own transactions, and fail the calls of others. */
+    @Test
+    void theTransactionOfABatchIsHiddenFromTheHandlerThatLeadsIt() {
+        Transaction begun = (Transaction) Proxy.newProxyInstance(Transaction.class.getClassLoader(), new Class<?>[] {Transaction.class},
+            (proxy, method, arguments) -> method.invoke(this, arguments));
+        AtomicInteger seen = new AtomicInteger();
+        BatchCommitter<Call, Integer> committer = withOneLane(batch -> {
+            TransactionStarts.report(begun);
+            return DOUBLE.apply(batch);
+        });
+
+        int seenLater = TransactionStarts.observe(any -> seen.incrementAndGet(), () -> {
+            assertEquals(Optional.of(14), committer.commit(Call.of(7)));
+            assertEquals(0, seen.get());
+            TransactionStarts.report(begun);
+            return seen.get();
+        });
+
+        assertEquals(1, seenLater);
     }
 
     @Test

@@ -47,7 +47,7 @@ class ApplicationSetupIT extends SetupCase {
 
     @Deployment(name = "plain", managed = false, testable = false)
     static WebArchive plain() {
-        return application("plain.war").addClasses(EchoHandler.class, PunctualHandler.class, SnakeCase.class, TransferHandler.class)
+        return application("plain.war").addClasses(EchoHandler.class, PunctualHandler.class, SnakeCase.class)
             .addAsServiceProvider(PayloadMapper.class, SnakeCase.class).addAsResource(new StringAsset(
                 "dev.lockstep.worker.PunctualHandler/Scheduled/name=plain"), "META-INF/microprofile-config.properties");
     }
@@ -86,7 +86,6 @@ class ApplicationSetupIT extends SetupCase {
     void findsHandlersWithoutABeanAndGivesThemTheirMapper() {
         deploy("plain");
         awaitLogged("messagesPerTransaction has no effect", "EchoHandler", "onMessages(List<T> messages, HandlerContext context)");
-        awaitLogged("TransferHandler", "rollbackOn = Exception.class");
         Map<String, String> echo = Map.of("reply_to", replies, "at", "2026-03-01T10:15:30+05:30", "note", "ring");
         broker.push("echoes", replies, null, echo);
         assertEquals(List.of(new ObjectMapper().valueToTree(echo)), awaitReplies(1));
