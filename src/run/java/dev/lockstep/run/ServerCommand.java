@@ -182,6 +182,7 @@ final class ServerCommand {
         line.addAll(1, passedOptions);
         line.addAll(1, userOptions.remainingDefaults(options));
         line.addAll(1, userOptions.remainingDefaults(List.of("-Djava.io.tmpdir=" + Files.createDirectories(folder.resolve("tmp")))));
+        line.addAll(1, userOptions.remainingDefaults(ServerFolder.nodeId(folder).map("-Djboss.tx.node.id="::concat).stream().toList()));
         line.add(1, "-D" + StopNotice.FOLDER + "=" + folder);
         // otherwise calls during the start would wait instead of getting an error that says to retry
         line.add("--graceful-startup=false");

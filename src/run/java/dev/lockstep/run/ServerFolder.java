@@ -8,7 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.commons.io.FileUtils;
@@ -86,6 +89,22 @@ final class ServerFolder implements Closeable {
                 Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING).toFile().setWritable(true);
             }
         }
+    }
+
+    /**
+     * The id of a folder's transactions, which it gets at its first start. The recovery of one node would roll back the XA transactions of
+     * another with the same id. Empty if the folder has a transaction log from before: recovery needs the id that this was written with.
+     */
+    static Optional<String> nodeId(Path folder) throws IOException {
+        Path file = folder.resolve("data/tx-node-id");
+        if (!Files.exists(file) && !Files.exists(folder.resolve("data/tx-object-store"))) {
+            Path draft = Files.createDirectories(folder.resolve("data")).resolve("tx-node-id.new");
+            // WildFly allows 23 bytes
+            Files.writeString(draft, HexFormat.of().toHexDigits(new SecureRandom().nextLong()), StandardOpenOption.CREATE,
+                StandardOpenOption.SYNC);
+            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        }
+        return Files.exists(file) ? Optional.of(Files.readString(file).strip()) : Optional.empty();
     }
 
     void deploy(Path war) throws IOException {
