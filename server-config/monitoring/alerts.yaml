@@ -49,7 +49,7 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "An application on {{ $labels.instance }} has a second data source, so a crash can lose its work. The console names it."
+          summary: "An application on {{ $labels.instance }} has a second data source that is not in LOCKSTEP_ACCEPTED_DATA_SOURCES. The console names it."
       - alert: LockstepStorageLow
         expr: max by (cell) (lockstep_storage_used_bytes / (lockstep_storage_budget_bytes > 0)) > 0.8
         for: 5m

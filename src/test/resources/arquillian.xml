@@ -8,7 +8,7 @@
       <!-- a base of its own: the provisioned server stays as it is -->
       <property name="cleanServerBaseDir">${test.server.base}</property>
       <!-- as much memory as the run command gives, without the compiler that pays only for a server that runs for long -->
-      <property name="javaVmArguments">-Xms768m -Xmx1g ${test.server.options} -Djdk.httpclient.keepalive.timeout=30 -Ddeployment-scan.enabled=false -Dlockstep.metrics.interval-s=1 -Dlockstep.metrics.max-load-percent=5 -Dlockstep.lanes=4 -Dlockstep.encryption-key=00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff</property>
+      <property name="javaVmArguments">-Xms768m -Xmx1g ${test.server.options} -Djdk.httpclient.keepalive.timeout=30 -Ddeployment-scan.enabled=false -Dlockstep.metrics.interval-s=1 -Dlockstep.metrics.max-load-percent=5 -Dlockstep.lanes=4 -Dlockstep.accepted-data-sources=java:app/jdbc/copies -Dlockstep.encryption-key=00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff</property>
       <!-- names the port of the applications -->
       <property name="socketBindingName">lockstep</property>
       <property name="managementPort">${test.management.port}</property>

@@ -16,6 +16,7 @@ import java.lang.management.ManagementFactory;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.management.JMException;
 import javax.management.ObjectName;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.NullMarked;
 public class ShownFaults {
     private static final System.Logger LOG = System.getLogger(ShownFaults.class.getName());
     private static final String MBEAN = "dev.lockstep:type=Applications";
+    private static final Pattern JNDI_PREFIX = Pattern.compile("^(java:)?/?");
 
     @Inject
     private Metrics metrics;
@@ -75,14 +77,22 @@ public class ShownFaults {
     }
 
     static List<Fault> without(String dataSources, List<Fault> faults) {
-        List<String> accepted = Stream.of(dataSources.split(",", -1)).map(ShownFaults::plain).toList();
         return faults.stream()
-            .filter(fault -> fault.kind() != Kind.SECOND_DATA_SOURCE || !accepted.contains(plain(fault.name())))
+            .filter(fault -> fault.kind() != Kind.SECOND_DATA_SOURCE || !names(dataSources, fault.name()))
             .sorted(Comparator.comparing(Fault::message)).toList();
     }
 
+    /** Whether the operator has accepted that this data source does not commit with messages. */
+    boolean isAccepted(String source) {
+        return settings.isGiven(Setting.ACCEPTED_DATA_SOURCES) && names(settings.text(Setting.ACCEPTED_DATA_SOURCES), source);
+    }
+
+    private static boolean names(String dataSources, String source) {
+        return Stream.of(dataSources.split(",", -1)).map(ShownFaults::plain).anyMatch(plain(source)::equals);
+    }
+
     private static String plain(String jndiName) {
-        return jndiName.strip().replaceFirst("^(java:)?/?", "");
+        return JNDI_PREFIX.matcher(jndiName.strip()).replaceFirst("");
     }
 
     private static String wireName(Kind kind) {

@@ -42,6 +42,8 @@ public class LockstepService implements Lockstep {
     private StepsAtCommit atCommit;
     @Inject
     private NoTransactionService outside;
+    @Inject
+    private DataSourceCheck dataSources;
     @EJB
     private Jobs jobs;
     @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
@@ -91,7 +93,11 @@ public class LockstepService implements Lockstep {
     private StepCall checked(Caller caller, Step step) {
         rules.requireValid(step);
         rules.requireNotPaused(step);
-        return StepCall.of(caller, step, null);
+        StepCall call = StepCall.of(caller, step, null);
+        if (call.mayWrite()) {
+            dataSources.atCommit();
+        }
+        return call;
     }
 
     /** A step that joined a transaction is not repeated after a deadlock, because the caller's own work was undone too. */

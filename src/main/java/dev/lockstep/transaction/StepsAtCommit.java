@@ -44,6 +44,8 @@ public class StepsAtCommit {
     private Planner planner;
     @Inject
     private BeforeCommit beforeCommit;
+    @Inject
+    private DataSourceCheck dataSources;
     @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
     private TransactionSynchronizationRegistry transaction;
 
@@ -91,6 +93,7 @@ public class StepsAtCommit {
         int ofCall = waiting().size();
         transaction.putResource(WITH_HANDLER, true);
         return () -> {
+            dataSources.now();
             List<StepCall> all = take();
             List<StepCall> earlier = fewest(all.subList(0, ofCall));
             List<StepCall> later = fewest(all.subList(ofCall, all.size()));

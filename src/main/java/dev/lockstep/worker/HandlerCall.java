@@ -6,10 +6,12 @@ import dev.lockstep.internal.CallState;
 import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.error.CallLog;
+import dev.lockstep.platform.error.Causes;
 import dev.lockstep.platform.error.LogText;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.trace.TraceContext;
 import dev.lockstep.step.StepRefusedException;
+import dev.lockstep.transaction.DataSourceCheck;
 import dev.lockstep.worker.CallContext.Signals;
 import dev.lockstep.worker.spi.DeployedHandler;
 import dev.lockstep.worker.spi.HandlerResult;
@@ -44,13 +46,14 @@ final class HandlerCall {
     private final Signals signals;
     private final HandlerActivity activity;
     private final UndeploymentDetector departure;
+    private final BackOff backOff;
     private final List<Message> messages;
     private final HandlerOutput output;
     /** The logging context at the end of the handler. Its failure is logged later, and maybe by another thread. */
     private volatile Map<String, String> mdcOfHandler = Map.of();
 
     HandlerCall(DeployedHandler handler, ApplicationCode application, HandlerPlan plan, List<HeldMessage> held, CallState state,
-                Services services, Signals signals, HandlerActivity activity, UndeploymentDetector departure) {
+                Services services, Signals signals, HandlerActivity activity, UndeploymentDetector departure, BackOff backOff) {
         this.handler = handler;
         this.application = application;
         this.plan = plan;
@@ -60,6 +63,7 @@ final class HandlerCall {
         this.signals = signals;
         this.activity = activity;
         this.departure = departure;
+        this.backOff = backOff;
         this.messages = held.stream().map(HandlerCall::messageOf).toList();
         PoppedMessage first = held().message();
         this.output = new HandlerOutput(first.traceparent() == null ? null : new TraceContext(first.traceparent(), first.tracestate()));
@@ -191,6 +195,10 @@ final class HandlerCall {
     }
 
     Disposition dispositionOf(Throwable thrown) {
+        if (Causes.of(thrown).anyMatch(DataSourceCheck.Refused.class::isInstance)) {
+            backOff.noteFailure();
+            return Disposition.abandoned(Disposition.text(thrown));
+        }
         boolean stopping = isStopping() || isLeaseLost();
         return plan.isTransactional() ? Disposition.ofTransaction(thrown, plan.retry(), application.classifier(), countedAttempt(), stopping)
             : Disposition.of(thrown, plan.retry(), application.classifier(), countedAttempt(), stopping);

@@ -30,6 +30,9 @@ interface RunningHandler {
     /** Whether the next message may be taken. */
     boolean isWorking();
 
+    /** Whether it takes no message for a while, although it is working. */
+    boolean backsOff();
+
     /** Whether the messages of a work queue must be handled in order, even after a failure. */
     boolean keepsOrder();
 

@@ -141,7 +141,7 @@ final class Slot {
     }
 
     private boolean mayTake() {
-        return worker.isWorking() && isWanted() && !shared.queue().isClosed() && !shared.overdue().areTooMany();
+        return worker.isWorking() && !worker.backsOff() && isWanted() && !shared.queue().isClosed() && !shared.overdue().areTooMany();
     }
 
     private void run() {

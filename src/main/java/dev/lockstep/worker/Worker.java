@@ -40,6 +40,7 @@ final class Worker implements RunningHandler {
     private final Services services;
     private final PrefetchBuffer buffer;
     private final LateFailures lateFailures = new LateFailures();
+    private final BackOff backOff = new BackOff(System::nanoTime);
     private final LeaseReleases releases;
     private final boolean isSequential;
     private final boolean sharesPool;
@@ -154,6 +155,11 @@ final class Worker implements RunningHandler {
     }
 
     @Override
+    public boolean backsOff() {
+        return backOff.isPausing();
+    }
+
+    @Override
     public boolean keepsOrder() {
         return isSequential && plan.concurrency() == 1;
     }
@@ -236,7 +242,7 @@ final class Worker implements RunningHandler {
         }
         return new HandlerCall(handler, application, plan, messages, state, services.calls(),
             new CallContext.Signals(() -> !isWorking(), () -> messages.stream().anyMatch(buffer::isLost), hasTransaction), activity,
-            undeployment);
+            undeployment, backOff);
     }
 
     @Override

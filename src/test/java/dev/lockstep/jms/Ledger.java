@@ -105,7 +105,7 @@ final class Ledger implements AutoCloseable {
             .addAsWebInfResource(new StringAsset(""), "beans.xml"));
         assertEquals(200, wildFly.applications().get("/ledger/?source=" + LOCKSTEP).status());
         assertEquals(0, metric("second_data_source"));
-        assertEquals(200, wildFly.applications().get("/ledger/?source=" + WITH_XA).status());
+        assertEquals(500, wildFly.applications().get("/ledger/?source=" + WITH_XA).status());
         assertEquals(1, metric("second_data_source"));
         assertEquals(500, wildFly.applications().get("/ledger/?source=" + WITHOUT_XA).status());
         assertEquals(2, metric("second_data_source"));

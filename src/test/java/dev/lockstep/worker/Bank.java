@@ -24,7 +24,7 @@ public final class Bank {
     private static final String WEB = """
         <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
           <data-source>
-            <name>java:app/jdbc/copies</name>
+            <name>%s</name>
             <class-name>%s</class-name>
             <server-name>localhost</server-name>
             <port-number>%d</port-number>
@@ -62,10 +62,14 @@ public final class Bank {
             .addAsResource(new StringAsset(UNIT.formatted(cache)), "META-INF/persistence.xml");
     }
 
-    /** An empty application with the data source {@code java:app/jdbc/copies}. */
+    /** An empty application with the data source {@code java:app/jdbc/copies}, which the test server accepts. */
     static WebArchive withXaDataSource(String name, TestDatabase database) {
+        return withXaDataSource(name, "java:app/jdbc/copies", database);
+    }
+
+    public static WebArchive withXaDataSource(String name, String source, TestDatabase database) {
         return ShrinkWrap.create(WebArchive.class, name).addAsManifestResource(new StringAsset(MANIFEST), "MANIFEST.MF")
-            .setWebXML(new StringAsset(WEB.formatted(PGXADataSource.class.getName(), database.port(), database.name(),
+            .setWebXML(new StringAsset(WEB.formatted(source, PGXADataSource.class.getName(), database.port(), database.name(),
                 database.password())));
     }
 

@@ -96,19 +96,18 @@ final class DataSourceCheck {
         if (survey.settings().acceptedDataSources().stream().map(survey::target).anyMatch(name::equals)) {
             return Finding.note(application + " uses " + name + ", which LOCKSTEP_ACCEPTED_DATA_SOURCES accepts.");
         }
-        String unsafe = "a crash can ack a message and lose its rows";
         String failing = "each transaction that has both its rows and a message fails";
         // the running Lockstep knows it by these names, too
         String names = Stream.concat(Stream.of(name), user.content().dataSources().stream().filter(own -> survey.target(own).equals(name)))
             .distinct().collect(Collectors.joining(","));
         String apart = "\n-> If it shares no transaction with messages, add " + names + " to the server's LOCKSTEP_ACCEPTED_DATA_SOURCES.";
         if (source.isEmpty()) {
-            return Finding.stop(application + " uses the data source " + name + ", which is not in the server's configuration. With XA, "
-                + unsafe + ". Without XA, " + failing + ".", "Let the application name " + Jndi.DATA_SOURCE + " instead, after you have"
+            return Finding.stop(application + " uses the data source " + name + ", which is not in the server's configuration. With or"
+                + " without XA, " + failing + ".", "Let the application name " + Jndi.DATA_SOURCE + " instead, after you have"
                 + " installed Lockstep with --jms." + apart);
         }
         String use = source.get().address().contains("xa-data-source")
-            ? " uses the XA data source " + name + ". Lockstep has no XA, so " + unsafe
+            ? " uses the XA data source " + name + ". Lockstep has no XA, so " + failing
             : " uses the data source " + name + ", so " + failing;
         String theirs = database(url(source.get()));
         String first = theirs.equals(database(survey.settings().databaseUrl())) ? "Add"

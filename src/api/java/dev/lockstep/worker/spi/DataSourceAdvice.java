@@ -77,6 +77,15 @@ public final class DataSourceAdvice {
         }
     }
 
+    /** Like {@link #used}, for the calling application. Returns whether it is a second data source. */
+    public static boolean enlisted(String source) {
+        boolean isSecond = !isLockstep(source);
+        if (isSecond) {
+            used(Thread.currentThread().getContextClassLoader(), application(), source);
+        }
+        return isSecond;
+    }
+
     /** Returns whether the application uses Lockstep's data source. */
     private static boolean check(Object owner, Set<Class<?>> classes) {
         Map<String, String> sources = new TreeMap<>();
@@ -97,9 +106,9 @@ public final class DataSourceAdvice {
 
     private static void report(Object owner, String source, String application, String users) {
         String message = application + " uses the data source " + source + " (" + users + "). Its changes are not in the same commit as "
-            + "messages: with XA a crash can keep one and lose the other, and without XA each transaction that uses both fails. Use "
-            + LOCKSTEP + ", or make this name a second JNDI name of it (docs/jms.md). If it is apart on purpose, name it in "
-            + "LOCKSTEP_ACCEPTED_DATA_SOURCES";
+            + "messages. With XA a crash could keep one and lose the other, so WildFly rolls back each transaction that uses both, and its "
+            + "handler backs off. Without XA such a transaction always fails. Use " + LOCKSTEP + ", or make this name a second JNDI name "
+            + "of it (docs/jms.md). If it need not commit with messages, name it in LOCKSTEP_ACCEPTED_DATA_SOURCES";
         if (ApplicationFaults.report(owner, new Fault(Kind.SECOND_DATA_SOURCE, source, null, message))) {
             LOG.log(Level.WARNING, message);
         }

@@ -63,7 +63,6 @@ record BeanHandler(MessageEndpointFactory beans, Source source, ServerTransport 
         }
 
         try {
-            transport.dataSources().watch(beanContext.application());
             transport.deliver(context, () -> ((MessageListener) bean).onMessage(message));
             return HandlerResult.completed();
         } catch (EJBException wrapped) {

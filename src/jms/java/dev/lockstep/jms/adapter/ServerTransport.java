@@ -33,7 +33,7 @@ final class ServerTransport implements Transport {
     private static final long LOOK_UP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final TransactionSynchronizationRegistry transactions;
-    private final DataSourceWatch dataSources;
+    private final DataSourceWatch dataSources = new DataSourceWatch();
     private volatile @Nullable Beans beans;
 
     private record Beans(Lockstep steps, Queues queues, long foundAt) {
@@ -44,7 +44,6 @@ final class ServerTransport implements Transport {
 
     ServerTransport(TransactionSynchronizationRegistry transactions) {
         this.transactions = transactions;
-        this.dataSources = new DataSourceWatch(transactions);
     }
 
     DataSourceWatch dataSources() {
