@@ -6,6 +6,8 @@ import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.metrics.ConnectionPool;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Initialized;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
@@ -47,6 +49,10 @@ public class Lanes {
         int further = connections / CONNECTIONS_FOR_A_FURTHER_LANE;
         most = Math.min(wanted > 0 ? wanted : Math.max(1, processors / PROCESSORS_OF_A_LANE), 1 + further);
         stock = new Semaphore(further);
+    }
+
+    void start(@Observes @Initialized(ApplicationScoped.class) Object started) {
+        // creates the bean in Lockstep's naming context; an application starts a handler in its own
     }
 
     /** Whether the current thread has a transaction, and so must not use a lane. */
