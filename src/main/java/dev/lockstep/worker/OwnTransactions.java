@@ -2,11 +2,13 @@ package dev.lockstep.worker;
 
 import dev.lockstep.internal.CallState;
 import dev.lockstep.internal.TransactionStarts;
+import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.platform.database.CalledOnce;
-import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Initialized;
+import jakarta.enterprise.event.Observes;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
@@ -24,6 +26,7 @@ import org.jspecify.annotations.NullMarked;
  * <p>Their commit fails. If they were marked at the interrupt, an EJB could return normally, and its caller would take the work for done.
  */
 @NullMarked
+@ServerWide
 @ApplicationScoped
 public class OwnTransactions {
     private static final System.Logger LOG = System.getLogger(OwnTransactions.class.getName());
@@ -32,8 +35,7 @@ public class OwnTransactions {
     private TransactionSynchronizationRegistry registry;
     private AutoCloseable wildFly = () -> { };
 
-    @PostConstruct
-    void start() {
+    void start(@Observes @Initialized(ApplicationScoped.class) Object started) {
         try {
             wildFly = TransactionStarts.followWildFly(registry.getClass().getClassLoader());
         } catch (ClassNotFoundException onAnotherServer) {
