@@ -40,7 +40,7 @@ import java.util.regex.Pattern;
  */
 public record PopRequest(int batch, int partitions, boolean waits, long timeoutMillis, String group, boolean autoAck,
                          long leaseSeconds, Subscription subscription, boolean conflation, String where, String whereFault,
-                         Autopilot autopilot, int perPartition, int maxUnordered, boolean isOfJms) {
+                         Autopilot autopilot, int perPartition, int maxUnordered, boolean isOfJms, MessageMemory memory) {
     private static final Pattern INTEGER = Pattern.compile("[+-]?[0-9]{1,30}");
 
     /** Whether the client leaves sizes to the server. */
@@ -50,7 +50,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
     public PopRequest(int batch, int partitions, boolean waits, long timeoutMillis, String group, boolean autoAck, long leaseSeconds,
                       Subscription subscription, boolean conflation) {
         this(batch, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, null, null, Autopilot.OFF, 0, 0,
-            false);
+            false, MessageMemory.NONE);
     }
 
     /**
@@ -103,7 +103,8 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
             Autopilot.OFF,
             (int) number(query, "perPartition", 0, 1, Integer.MAX_VALUE),
             (int) number(query, "maxUnordered", 0, 1, Integer.MAX_VALUE),
-            flag(query, "jms"));
+            flag(query, "jms"),
+            MessageMemory.NONE);
     }
 
     /** The pop of a handler in the server: it leases up to a batch of one partition, and waits without a timeout. */
@@ -114,7 +115,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
         boolean autoAck = false;
         boolean conflation = false;
         return new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, new Subscription(mode, null),
-            conflation, where, null, Autopilot.OFF, batch, 0, false);
+            conflation, where, null, Autopilot.OFF, batch, 0, false, MessageMemory.NONE);
     }
 
     /** A query parameter as it was sent, empty if it is absent. */
@@ -186,7 +187,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
     /** The same request as a consumer of Jakarta Messaging makes it. */
     public PopRequest ofJms() {
         return new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, where,
-            whereFault, autopilot, perPartition, maxUnordered, true);
+            whereFault, autopilot, perPartition, maxUnordered, true, memory);
     }
 
     /** The same request once it is served from the unordered messages of a work queue. */
@@ -196,7 +197,13 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
 
     private PopRequest sized(int messages, int claimed, Autopilot by) {
         return new PopRequest(messages, claimed, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, where,
-            whereFault, by, perPartition, maxUnordered, isOfJms);
+            whereFault, by, perPartition, maxUnordered, isOfJms, memory);
+    }
+
+    /** The same request for one claim of a handler. */
+    public PopRequest reserving(MessageMemory ofClaim) {
+        return new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, where,
+            whereFault, autopilot, perPartition, maxUnordered, isOfJms, ofClaim);
     }
 
     /** Whether it may get the messages of a group with this filter, which is null for none. */
@@ -208,7 +215,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
     public PopRequest discovering() {
         long seconds = leaseSeconds > 0 ? leaseSeconds : DISCOVERY_LEASE_SECONDS;
         return new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck, seconds, subscription, conflation, where,
-            whereFault, autopilot, perPartition, maxUnordered, isOfJms);
+            whereFault, autopilot, perPartition, maxUnordered, isOfJms, memory);
     }
 
     /**
@@ -218,7 +225,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
     public PopRequest waitingFrom(Instant start) {
         return !subscription.mode().isNew() ? this : new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck,
             leaseSeconds, new Subscription(SubscriptionMode.NEW, start), conflation, where, whereFault, autopilot, perPartition, maxUnordered,
-            isOfJms);
+            isOfJms, memory);
     }
 
     /** Why the parameters contradict each other, null if they do not (contract section B.3). */

@@ -40,6 +40,7 @@ final class Worker implements RunningHandler {
     private final Services services;
     private final PrefetchBuffer buffer;
     private final LateOutcomes<Disposition> lateFailures = new LateOutcomes<>();
+    private final BackOff backOff = new BackOff(System::nanoTime);
     private final LeaseReleases releases;
     private final boolean isSequential;
     private final boolean sharesPool;
@@ -75,7 +76,8 @@ final class Worker implements RunningHandler {
         this.sharesPool = plan.isTransactional() && code instanceof PoolSharing sharing && sharing.sharesPool();
         // no event tells which messages a handler selects, so its slots do not wait for one
         State resting = selecting == null ? State.WAITING : State.IDLE;
-        this.ofSlots = new Slot.Shared(queue, dispatcher, this::handle, releases, sharesPool ? services.sharedTurns() : new SlotTurns(),
+        SlotTurns turns = sharesPool ? services.sharedTurns() : new SlotTurns(System::nanoTime);
+        this.ofSlots = new Slot.Shared(queue, dispatcher, this::handle, releases, turns.newBean(plan.name() + " on " + plan.queue()),
             services.threads(), overdue, resting, e -> FAILURES.add(plan.name(), e));
         addSlots();
     }
@@ -151,6 +153,11 @@ final class Worker implements RunningHandler {
     @Override
     public boolean isWorking() {
         return started && hasApplicationStarted && !services.suspended().getAsBoolean() && !undeployment.isUnderWay();
+    }
+
+    @Override
+    public boolean backsOff() {
+        return backOff.isPausing();
     }
 
     @Override
@@ -236,7 +243,7 @@ final class Worker implements RunningHandler {
         }
         return new HandlerCall(handler, application, plan, messages, state, services.calls(),
             new CallContext.Signals(() -> !isWorking(), () -> messages.stream().anyMatch(buffer::isLost), hasTransaction), activity,
-            undeployment);
+            undeployment, backOff);
     }
 
     @Override

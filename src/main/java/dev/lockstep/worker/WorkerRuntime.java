@@ -38,6 +38,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -78,6 +79,8 @@ public class WorkerRuntime extends HandlerHost {
     @Inject
     private HandlerMetrics metrics;
     @Inject
+    private OwnTransactions ownTransactions;
+    @Inject
     private WorkerThreads threads;
     @Inject
     private HandlerQueue.Factory queues;
@@ -105,7 +108,7 @@ public class WorkerRuntime extends HandlerHost {
     private Settings settings;
     private final Map<HandlerDeployment, List<Worker>> deployed = new HashMap<>();
     private final Map<HandlerDeployment, Waiting> waiting = new ConcurrentHashMap<>();
-    private final SlotTurns sharedTurns = new SlotTurns();
+    private final SlotTurns sharedTurns = new SlotTurns(System::nanoTime);
     private final SharingNotice sharingNotice = new SharingNotice(System::nanoTime);
     /** As of the latest start or change. A server that is stopping may not tell it any more. */
     private int poolMax;
@@ -146,7 +149,7 @@ public class WorkerRuntime extends HandlerHost {
         checkStarts();
         Worker.Services services = new Worker.Services(transactional, regular,
             new MessageSource.Services(messages, leases, renewals, releases, transaction, pulls),
-            new HandlerCall.Services(steps, sql, metrics), threads,
+            new HandlerCall.Services(steps, sql, metrics, ownTransactions), threads,
             Cell.bound(threads::isSuspended)::get, sharedTurns);
         List<Worker> workers = handlers.stream().map(handler -> {
             HandlerPlan plan = HandlerPlan.of(handler.type(), handler.options(), handler.handler() instanceof ListAdapter);
@@ -333,6 +336,11 @@ public class WorkerRuntime extends HandlerHost {
     /** What each handler of this node does. */
     public List<HandlerActivity.Report> reports() {
         return all().stream().map(Worker::report).toList();
+    }
+
+    /** Which beans hold the turns, if another has long waited for one. */
+    public Optional<String> shortageOfTurns() {
+        return sharedTurns.shortage();
     }
 
     private synchronized List<Worker> all() {
