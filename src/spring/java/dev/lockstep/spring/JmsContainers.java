@@ -26,7 +26,7 @@ import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
 /**
- * Gives the listener of each container on Lockstep its {@link JmsCalls}, and refuses what cannot work. The container stays the
+ * Gives the listener of each container on Lockstep its {@link AtomicJmsListener}, and refuses what cannot work. The container stays the
  * application's own. This bean starts before all containers, and stops after their grace period.
  */
 @NullMarked
@@ -36,7 +36,7 @@ final class JmsContainers implements BeanPostProcessor, SmartLifecycle {
         + " @Transactional(propagation = NOT_SUPPORTED). Otherwise each call that returns is acked. Remove the setting, and throw to fail";
 
     private final ConfigurableListableBeanFactory beans;
-    private final JmsFactories factories;
+    private final JmsFactoryDecorator factories;
     private final List<Adopted> adopted = new CopyOnWriteArrayList<>();
     private volatile boolean isRunning;
 
@@ -88,30 +88,30 @@ final class JmsContainers implements BeanPostProcessor, SmartLifecycle {
             SpringTransactor transactor = transactions.transactor(name, asked, factories::sql);
             factories.acks().requireAcksIn(transactor);
             method.ifPresent(JmsMethod::guard);
-            if (!(joined.orElse(null) instanceof JmsCalls)) {
+            if (!(joined.orElse(null) instanceof AtomicJmsListener)) {
                 acceptsWhileStopping = container.isAcceptMessagesWhileStopping();
             }
             ListenerDiscovery shared = beans.getBean(LockstepListeners.class).discovery();
             ListenerObserver observer = new ListenerObserver(name, Objects.toString(container.getSubscriptionName(), ""), list -> false,
                 shared.observations(), shared.events(), asked.getTimeout());
-            JmsCalls.install(name, container, acceptsWhileStopping, transactor, factories.sql(),
+            AtomicJmsListener.install(name, container, acceptsWhileStopping, transactor, factories.sql(),
                 new JmsOutcomes(observer, factories.acks(), container::isRunning));
         }
 
-        /** {@link JmsCalls} needs the setting during a stop. With it, a shutdown would wait for ever instead of interrupting. */
+        /** {@link AtomicJmsListener} needs the setting during a stop. With it, a shutdown would wait for ever instead of interrupting. */
         private synchronized void overrideAcceptance(boolean isOverridden) {
-            if (joined.orElse(null) instanceof JmsCalls) {
+            if (joined.orElse(null) instanceof AtomicJmsListener) {
                 container.setAcceptMessagesWhileStopping(isOverridden || acceptsWhileStopping);
             }
         }
 
         private int connections() {
             int atOnce = container instanceof DefaultMessageListenerContainer polling ? polling.getMaxConcurrentConsumers() : 1;
-            return joined.orElse(null) instanceof JmsCalls ? atOnce : 0;
+            return joined.orElse(null) instanceof AtomicJmsListener ? atOnce : 0;
         }
     }
 
-    JmsContainers(ConfigurableListableBeanFactory beans, JmsFactories factories) {
+    JmsContainers(ConfigurableListableBeanFactory beans, JmsFactoryDecorator factories) {
         this.beans = beans;
         this.factories = factories;
         factories.beforeDeliveries(this::joinStarted);
@@ -149,7 +149,7 @@ final class JmsContainers implements BeanPostProcessor, SmartLifecycle {
             return Optional.empty();
         }
         Adopted one = new Adopted(name, (AbstractMessageListenerContainer) created);
-        refusing(name, () -> JmsFactories.requireJoining(transport.get()));
+        refusing(name, () -> JmsFactoryDecorator.requireJoining(transport.get()));
         if (factories.isRecording()) {
             one.container.setAutoStartup(false);
             return Optional.empty();

@@ -28,9 +28,9 @@ import org.springframework.transaction.UnexpectedRollbackException;
 
 /** Runs each call of a JMS listener in one transaction, which begins with its ack and includes its reply. */
 @NullMarked
-record JmsCalls(String name, Object listener, BooleanSupplier accepts, SpringTransactor transactions, SqlPushes sql, JmsOutcomes outcomes)
-        implements SessionAwareMessageListener<Message> {
-    private static final Log LOG = LogFactory.getLog(JmsCalls.class);
+record AtomicJmsListener(String name, Object listener, BooleanSupplier accepts, SpringTransactor transactions, SqlPushes sql,
+                         JmsOutcomes outcomes) implements SessionAwareMessageListener<Message> {
+    private static final Log LOG = LogFactory.getLog(AtomicJmsListener.class);
     private static final String CONFLICT = "40001|40P01";
     private static final String DISCONNECT = "08...|57P0[123]";
     private static final String SESSION_TIMEOUT = "25P0[34]";
@@ -39,7 +39,7 @@ record JmsCalls(String name, Object listener, BooleanSupplier accepts, SpringTra
     static void install(String name, AbstractMessageListenerContainer container, boolean acceptsWhileStopping,
                         SpringTransactor transactions, SqlPushes sql, JmsOutcomes outcomes) {
         container.setAcceptMessagesWhileStopping(true);
-        container.setMessageListener(new JmsCalls(name, Objects.requireNonNull(container.getMessageListener()),
+        container.setMessageListener(new AtomicJmsListener(name, Objects.requireNonNull(container.getMessageListener()),
             () -> acceptsWhileStopping || container.isRunning(), transactions, sql, outcomes));
     }
 

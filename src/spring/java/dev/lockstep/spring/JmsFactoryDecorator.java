@@ -22,14 +22,14 @@ import org.springframework.util.function.SingletonSupplier;
 
 /** Makes each {@code LockstepConnectionFactory} bean join the application's transactions. Without a server, it records the sends. */
 @NullMarked
-final class JmsFactories implements BeanPostProcessor {
+final class JmsFactoryDecorator implements BeanPostProcessor {
     private final ConfigurableListableBeanFactory beans;
     private final Supplier<SqlPushes> sql;
     private final Supplier<SqlAcks> acks;
     private final boolean isRecording;
     private volatile Runnable beforeDeliveries = () -> { };
 
-    private record Joining(Transport remote, JmsFactories starter) implements Transport {
+    private record Joining(Transport remote, JmsFactoryDecorator starter) implements Transport {
         @Override
         public Queues queues() {
             return starter.isRecording() ? RecordedQueues.into(starter.beans.getBean(RecordedPushes.class)) : remote.queues();
@@ -51,7 +51,7 @@ final class JmsFactories implements BeanPostProcessor {
         }
     }
 
-    JmsFactories(ConfigurableListableBeanFactory beans) {
+    JmsFactoryDecorator(ConfigurableListableBeanFactory beans) {
         this.beans = beans;
         this.sql = SingletonSupplier.of(() -> beans.getBean(LockstepTemplate.class).sql());
         this.acks = SingletonSupplier.of(() -> (SqlAcks) beans.getBean(LockstepClient.class).queues());
@@ -91,8 +91,8 @@ final class JmsFactories implements BeanPostProcessor {
             List<Transport> own = beans.getBeanProvider(ConnectionFactory.class).stream()
                 .flatMap(one -> new FactoryLookup(beans).find(one, Optional.empty()).stream()).toList();
             Assert.isTrue(!own.isEmpty(), "no bean is a LockstepConnectionFactory. Remove your ConnectionFactory bean, or define one");
-            own.forEach(JmsFactories::requireJoining);
-            Assert.isTrue(beans.getBeanProvider(JmsListenerEndpointRegistry.class).stream().allMatch(JmsListeners.class::isInstance),
+            own.forEach(JmsFactoryDecorator::requireJoining);
+            Assert.isTrue(beans.getBeanProvider(JmsListenerEndpointRegistry.class).stream().allMatch(JmsEndpointRegistry.class::isInstance),
                 "the listeners of your own JmsListenerEndpointRegistry would get no transaction. Inject the one of @EnableJms instead");
             if (!isRecording) {
                 acks().requirePushesIn(Transactor.of(sql().database()));

@@ -9,10 +9,10 @@ import org.springframework.jms.listener.MessageListenerContainer;
 
 /** Hands the container of each {@code @JmsListener} to {@link JmsContainers}, whichever factory makes it, and however late. */
 @NullMarked
-final class JmsListeners extends JmsListenerEndpointRegistry {
+final class JmsEndpointRegistry extends JmsListenerEndpointRegistry {
     private final JmsContainers containers;
 
-    JmsListeners(JmsContainers containers) {
+    JmsEndpointRegistry(JmsContainers containers) {
         this.containers = containers;
     }
 
