@@ -100,7 +100,8 @@ class HandlersMeetIT {
     void aBeanCreatesItsDeletedQueueAsAJmsQueue() {
         TestQueue queue = new TestQueue("ordered", false);
         try (HandlerRegistration running = start(queue, Map.of(), new Bean())) {
-            assertEquals(200, Broker.ofTestServer().http().send("DELETE", "/api/v1/resources/queues/" + queue.name(), null, Map.of()).status());
+            assertEquals(200,
+                Broker.ofTestServer().http().send("DELETE", "/api/v1/resources/queues/" + queue.name(), null, Map.of()).status());
 
             Awaitility.await().atMost(1, TimeUnit.MINUTES).untilAsserted(() -> assertEquals(List.of("9 f"),
                 TestDatabase.ofTestServer().texts("select concat(retry_limit, ' ', ordered) from lockstep.queue where name = ?",
