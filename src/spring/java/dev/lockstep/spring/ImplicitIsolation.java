@@ -1,5 +1,6 @@
 package dev.lockstep.spring;
 
+import java.io.Serializable;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.util.Objects;
@@ -32,7 +33,8 @@ final class ImplicitIsolation implements TransactionSynchronization {
     /** Not found among the synchronizations, because another manager's transaction hides those from a method that joins this one. */
     private static final ThreadLocal<@Nullable ImplicitIsolation> CURRENT = new ThreadLocal<>();
 
-    private record Check(TransactionInterceptor transactional) implements MethodInterceptor {
+    /** Serializable, as the proxy of a bean in an HTTP session must be. */
+    private record Check(TransactionInterceptor transactional) implements MethodInterceptor, Serializable {
         @Override
         public @Nullable Object invoke(MethodInvocation call) throws Throwable {
             ImplicitIsolation current = CURRENT.get();
@@ -53,13 +55,16 @@ final class ImplicitIsolation implements TransactionSynchronization {
 
     private final TransactionDefinition definition;
     private final DataSource database;
+    private final boolean isImplicit;
     private @Nullable Object connection;
     private int wanted = TransactionDefinition.ISOLATION_DEFAULT;
     private @Nullable IllegalStateException refusal;
 
-    ImplicitIsolation(TransactionDefinition definition, DataSource database) {
+    /** @param isImplicit if not, the transaction is left alone */
+    ImplicitIsolation(TransactionDefinition definition, DataSource database, boolean isImplicit) {
         this.definition = definition;
         this.database = database;
+        this.isImplicit = isImplicit;
     }
 
     /** Adds the advice to a transactional proxy, such as a repository of Spring Data, also behind other proxies. */
@@ -78,9 +83,11 @@ final class ImplicitIsolation implements TransactionSynchronization {
 
     /** Watches the transaction that has just begun, until it ends. */
     void watch() {
-        TransactionSynchronizationManager.registerSynchronization(this);
-        connection = TransactionSynchronizationManager.getResource(database);
-        CURRENT.set(this);
+        if (isImplicit) {
+            TransactionSynchronizationManager.registerSynchronization(this);
+            connection = TransactionSynchronizationManager.getResource(database);
+            CURRENT.set(this);
+        }
     }
 
     private void require(int level, Method method) {

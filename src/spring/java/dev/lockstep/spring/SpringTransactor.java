@@ -133,7 +133,7 @@ final class SpringTransactor implements Transactor {
     private void transactCall(Work work, InterceptorScope scope) throws Exception {
         try (AdviceGuard guard = AdviceGuard.open()) {
             while (true) {
-                ImplicitIsolation isolation = new ImplicitIsolation(definition, sql.database());
+                ImplicitIsolation isolation = new ImplicitIsolation(definition, sql.database(), isImplicit);
                 try {
                     transactOnce(work, scope, isolation);
                     return;
@@ -159,7 +159,7 @@ final class SpringTransactor implements Transactor {
 
     private void checkDatabase(Work check) throws Exception {
         try {
-            transactOnce(check, new InterceptorScope(), new ImplicitIsolation(definition, sql.database()));
+            transactOnce(check, new InterceptorScope(), new ImplicitIsolation(definition, sql.database(), false));
         } catch (CannotCreateTransactionException e) {
             if (interceptors.isEmpty()) {
                 throw e;
@@ -198,9 +198,7 @@ final class SpringTransactor implements Transactor {
                 + " source of the LockstepTemplate. Name one that does, with @Transactional(transactionManager = …)");
         }
         TransactionSynchronizationManager.registerSynchronization(outcome);
-        if (isImplicit) {
-            isolation.watch();
-        }
+        isolation.watch();
         Connection connection = DataSourceUtils.getConnection(sql.database());
         outcome.connection = connection;
         try {

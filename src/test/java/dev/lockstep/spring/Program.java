@@ -61,25 +61,37 @@ record Program(int seed, Start start, List<Statement> body) {
 
     static Program of(int seed, boolean hasJpa) {
         // the first numbers of neighboring seeds are alike
-        Draw draw = new Draw(new Random(new Random(seed).nextLong() * 31 + seed), hasJpa);
+        Draw draw = new Draw(new Random(seed).nextLong() * 31 + seed, hasJpa);
         Start start = draw.start;
-        return new Program(seed, start,
-            start == Start.REQUEST ? List.of(draw.method(0)) : draw.block(1, start == Start.NEW_JMS_LISTENER));
+        return new Program(seed, start, start == Start.REQUEST ? List.of(draw.method(0)) : draw.block(1, false));
     }
 
     private static final class Draw {
         private static final int MAX_DEPTH = 5;
 
         private final Random random;
+        /** Varies a program without changing its shape, so that a seed that has found a fault keeps its program. */
+        private final Random variants;
         private final boolean hasJpa;
         private final Start start;
         private int ids;
 
-        Draw(Random random, boolean hasJpa) {
-            this.random = random;
+        Draw(long seed, boolean hasJpa) {
+            this.random = new Random(seed);
+            this.variants = new Random(new Random(~seed).nextLong());
             this.hasJpa = hasJpa;
-            this.start = chance(25) ? oneOf(Start.LOCKSTEP_LISTENER, Start.JMS_LISTENER)
-                : chance(6) ? Start.NEW_JMS_LISTENER : Start.REQUEST;
+            Start drawn = chance(25) ? oneOf(Start.LOCKSTEP_LISTENER, Start.JMS_LISTENER) : Start.REQUEST;
+            this.start = drawn == Start.REQUEST ? drawn : vary(drawn, 25, Start.NEW_JMS_LISTENER);
+        }
+
+        @SafeVarargs
+        private <T> T vary(T usual, int percent, T... others) {
+            return variants.nextInt(100) < percent ? others[variants.nextInt(others.length)] : usual;
+        }
+
+        private Sender sender() {
+            Sender usual = oneOf(Sender.PUSH, Sender.PUSH_ALL, Sender.TIMER, Sender.JMS_TEMPLATE, Sender.JMS_TRANSACTED, Sender.JMS_CLIENT);
+            return usual.isJms() ? vary(usual, 30, Sender.JMS_WITH_REPLY_TO, Sender.JMS_SEND_AND_RECEIVE) : usual;
         }
 
         List<Statement> block(int depth, boolean prefersMethods) {
@@ -89,7 +101,7 @@ record Program(int seed, Start start, List<Statement> body) {
 
         private Statement statement(int depth) {
             if (depth >= MAX_DEPTH || chance(30 + 8 * depth)) {
-                return chance(55) ? new Twins(++ids, writer(), oneOf(Sender.values()), chance(70))
+                return chance(55) ? new Twins(++ids, writer(), sender(), chance(70))
                     : chance(25) ? new Insert(++ids, writer()) : chance(40) ? Action.THROW : oneOf(Action.values());
             }
             return switch (random.nextInt(7)) {
@@ -103,12 +115,12 @@ record Program(int seed, Start start, List<Statement> body) {
         Method method(int depth) {
             Propagation propagation = chance(60) ? Propagation.REQUIRED : oneOf(Propagation.values());
             boolean hasOtherManager = chance(15);
-            if (chance(start == Start.NEW_JMS_LISTENER ? 40 : start == Start.REQUEST ? 10 : 0)) {
-                return new Method(false, Propagation.REQUIRED, oneOf(Isolation.REPEATABLE_READ, Isolation.SERIALIZABLE), false, chance(6),
-                    block(depth + 1, false));
-            }
-            return new Method(hasOtherManager, hasOtherManager ? Propagation.REQUIRED : propagation, Isolation.DEFAULT, chance(8),
-                chance(6), block(depth + 1, false));
+            boolean isReadOnly = chance(8);
+            int strict = start == Start.NEW_JMS_LISTENER ? 80 : start == Start.REQUEST ? 20 : 0;
+            Isolation isolation = hasOtherManager || isReadOnly || propagation != Propagation.REQUIRED ? Isolation.DEFAULT
+                : vary(Isolation.DEFAULT, strict, Isolation.REPEATABLE_READ, Isolation.SERIALIZABLE);
+            return new Method(hasOtherManager, hasOtherManager ? Propagation.REQUIRED : propagation, isolation, isReadOnly, chance(6),
+                block(depth + 1, false));
         }
 
         private Writer writer() {
