@@ -423,9 +423,10 @@ class SpringJmsListenersIT extends OnSharedServer {
     @Tag("release")
     @SpringTest(BootVersion.THREE)
     void aFailureCountsAfterItsLeaseHasExpired() {
-        try (Output output = new Output(); ConfigurableApplicationContext context = application(0).start(Plain.class, Service.class)) {
+        try (Output output = new Output(); ConfigurableApplicationContext context = application(1)
+                .with("spring.jms.listener.min-concurrency", 6).start(Plain.class, Service.class)) {
             assertEquals(List.of(), run("late"));
-            assertEquals(List.of("late 1"), context.getBean(Plain.class).calls());
+            assertEquals(2, context.getBean(Plain.class).calls().size(), context.getBean(Plain.class).calls()::toString);
             assertTrue(deadLetters().contains("too late"), deadLetters());
             assertEquals(List.of(), output.linesWith("A connection has a problem"));
         }

@@ -200,6 +200,9 @@ class SpringTestServerIT extends OnSharedServer {
             context.getBean(TransactionTemplate.class)
                 .executeWithoutResult(status -> context.getBean(JmsTemplate.class).convertAndSend("jms", "hello"));
             await().until(() -> context.getBean(SpringJmsStartIT.Listener.class).got.equals(List.of("hello true")));
+            // longer than a JMS queue and the usual retention would keep it
+            await().during(Duration.ofSeconds(7)).atMost(Duration.ofSeconds(30))
+                .until(() -> context.getBean(TestedLockstep.class).pushed("jms").size() == 1);
         }
     }
 
