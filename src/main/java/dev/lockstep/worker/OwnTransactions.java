@@ -81,9 +81,10 @@ public class OwnTransactions {
         }
     }
 
-    private void check(CallState call) {
+    /** After a {@code setRollbackOnly} in this phase, WildFly would roll back twice, and log that the second time has failed. */
+    private static void check(CallState call) {
         if (call.isAbandoned()) {
-            registry.setRollbackOnly();
+            throw new IllegalStateException("the transaction rolls back, because a timeout or a shutdown has interrupted its handler");
         }
     }
 }
