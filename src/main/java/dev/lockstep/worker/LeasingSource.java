@@ -15,6 +15,7 @@ import dev.lockstep.worker.spi.HandlerRegistration.Selecting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -34,6 +35,7 @@ final class LeasingSource implements MessageSource {
     private final LeaseReleases releases;
     /** Null unless the handler has a selector. */
     private final @Nullable Picker picker;
+    private volatile long opensAt = System.nanoTime();
 
     LeasingSource(RunningHandler worker, HandlerQueue queue, RetryBarrier barrier, LeaseReleases releases, @Nullable Selecting selecting,
                   Services services) {
@@ -103,6 +105,11 @@ final class LeasingSource implements MessageSource {
     }
 
     private List<HeldMessage> pick(Picker selector) {
+        if (System.nanoTime() - opensAt >= 0) {
+            // unlike a pop, a picker does not create a deleted queue again
+            opensAt = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
+            queue.open();
+        }
         HandlerPlan plan = worker.plan();
         MessageMemory memory = new MessageMemory(queue, false);
         return memory.during(() -> selector.next((partition, offsets) -> services.pulls()

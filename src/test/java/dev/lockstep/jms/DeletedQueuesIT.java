@@ -44,6 +44,16 @@ class DeletedQueuesIT extends MessagingCase {
     }
 
     @Test
+    void soDoesOneWithASelector() {
+        JMSConsumer consumer = jms.createConsumer(queue, "Kind = 'a'");
+        JsonNode before = delete(name);
+
+        await().until(() -> consumer.receiveNoWait() == null && client.options(name).isPresent());
+
+        assertEquals(before, options(name));
+    }
+
+    @Test
     void aProducerCreatesItAgainAsItWas() {
         Map.<String, Destination>of(name, queue, "topic." + name, topic).forEach((stored, destination) -> {
             send(destination, "first");

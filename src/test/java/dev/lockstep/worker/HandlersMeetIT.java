@@ -98,8 +98,13 @@ class HandlersMeetIT {
 
     @Test
     void aBeanCreatesItsDeletedQueueAsAJmsQueue() {
+        assertCreatesItAgain(new Bean());
+        assertCreatesItAgain(new HandlerRegistration.Selecting(any -> true, new Bean()));
+    }
+
+    private static void assertCreatesItAgain(MessageHandler<Message> bean) {
         TestQueue queue = new TestQueue("ordered", false);
-        try (HandlerRegistration running = start(queue, Map.of(), new Bean())) {
+        try (HandlerRegistration running = start(queue, Map.of("group", ""), bean)) {
             assertEquals(200,
                 Broker.ofTestServer().http().send("DELETE", "/api/v1/resources/queues/" + queue.name(), null, Map.of()).status());
 
