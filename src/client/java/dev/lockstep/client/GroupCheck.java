@@ -14,10 +14,11 @@ final class GroupCheck {
      * Throws {@code where_mismatch} if only the group has a filter. Whatever else the server rejects is left to the pop.
      *
      * @param createsGroup whether the next call registers the group if it is new. The old messages that it will get are then logged
+     * @return whether that was logged
      */
-    static void run(RepeatableCalls server, Subscription subscription, boolean createsGroup) {
+    static boolean run(RepeatableCalls server, Subscription subscription, boolean createsGroup) {
         if (subscription.group().isEmpty()) {
-            return;
+            return false;
         }
         String body = JsonNodeFactory.instance.objectNode().put("queue", subscription.queue()).put("consumerGroup", subscription.group())
             .put("unfiltered", subscription.where().isBlank()).put("fromStart", createsGroup && subscription.fromStart()).toString();
@@ -28,10 +29,12 @@ final class GroupCheck {
                     + " message of the queue " + subscription.queue() + ", and gets up to " + old + " messages that others have read."
                     + " A group with fromNow gets only new messages");
             }
+            return old > 0;
         } catch (CallFailedException e) {
             if (e.code().equals("where_mismatch") || FailedCalls.isOutage(e.status())) {
                 throw e;
             }
+            return false;
         }
     }
 }

@@ -80,7 +80,7 @@ public class PopGroups {
             .filter(filter -> !filter.equals(WhereParser.parse("[]").stored())).ifPresent(filter -> {
                 throw new Refusal(ErrorCode.WHERE_MISMATCH, "the group has the filter " + WhereParser.ofStored(filter).text()
                     + ", and the consumer has none. Repeat that filter in the code, or send a blank where to"
-                    + " POST /api/v1/consumer-groups/{group}/subscription");
+                    + " POST /api/v1/consumer-groups/{group}/subscription, as {\"queue\":\"…\",\"where\":\"\"}");
             });
     }
 
