@@ -191,9 +191,11 @@ final class JmsContainers implements BeanPostProcessor, SmartLifecycle {
         }
         int atOnce = adopted.stream().mapToInt(Adopted::connections).sum();
         if (atOnce > 0) {
-            ListenerStarter.sizeOfPool(ListenerStarter.pools(beans), factories.sql().database()).filter(size -> size < atOnce)
+            ListenerStarter.sizeOfPool(ListenerStarter.pools(beans), factories.sql().database())
+                .filter(size -> size < atOnce + ListenerStarter.SPARE_CONNECTIONS)
                 .ifPresent(size -> LOG.warn("The pool has " + size + " connections, but the JMS listeners may run " + atOnce + " calls at"
-                    + " once, and each takes one. Raise spring.datasource.hikari.maximum-pool-size, or lower the concurrency"));
+                    + " once, and each takes one, or two with REQUIRES_NEW. Raise spring.datasource.hikari.maximum-pool-size, or lower the"
+                    + " concurrency"));
         }
         isRunning = true;
     }

@@ -26,7 +26,7 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 record ListenerStarter(LockstepClient client, DataSourcePoolMetadataProvider pools, ApplicationCodec codec, boolean usesVirtualThreads) {
     private static final Log LOG = LogFactory.getLog(LockstepListener.class);
     /** For the rest of the application, and for a second transaction of a listener. */
-    private static final int SPARE_CONNECTIONS = 2;
+    static final int SPARE_CONNECTIONS = 2;
     private static final ThreadLocal<Boolean> IS_LISTENER_THREAD = ThreadLocal.withInitial(() -> false);
 
     static boolean isListenerThread() {

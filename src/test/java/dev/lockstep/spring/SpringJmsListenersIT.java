@@ -277,6 +277,8 @@ class SpringJmsListenersIT extends OnSharedServer {
                 assertEquals(List.of("ok 1", "once 1", "once 2", "always 1", "always 2", "rollback 1", "rollback 2", "catch 1", "catch 2"),
                     context.getBean(Plain.class).calls(), kind);
                 assertEquals(3, jobs.deadLetters().size(), kind);
+                assertEquals(List.of(), output.linesWith("The pool has"), kind);
+                assertTrue(deadLetters().contains("out of stock"), deadLetters());
                 assertTrue(deadLetters().contains("no stamps") && deadLetters().contains("REQUIRES_NEW"), deadLetters());
                 assertEquals(2, output.linesWith("give that part a transaction of its own").stream().filter(line -> line.contains("WARN"))
                     .count(), kind);
@@ -381,7 +383,7 @@ class SpringJmsListenersIT extends OnSharedServer {
             }
             await().until(() -> jobs.depth(Ack.QUEUE_MODE) == 0);
             assertEquals(List.of("ok 1"), Row.names());
-            assertEquals(List.of(), output.linesWith("The pool has"));
+            assertEquals(1, output.linesWith("The pool has").size());
         }
     }
 
