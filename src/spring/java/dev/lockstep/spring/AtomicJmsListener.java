@@ -4,6 +4,7 @@ import dev.lockstep.client.Transactor;
 import dev.lockstep.client.internal.ResultAcks;
 import dev.lockstep.jms.message.JmsDelivery;
 import dev.lockstep.jms.message.JmsMessage;
+import dev.lockstep.step.AckError;
 import dev.lockstep.step.LoggedFailure;
 import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.RetryTable.Verdict;
@@ -164,10 +165,11 @@ record AtomicJmsListener(String name, Object listener, BooleanSupplier accepts, 
                 ((MessageListener) listener).onMessage(message);
             }
             if (check.isRollbackOnly() || check.readIsAborted()) {
+                caught = check.caughtFailure().orElse(null);
                 String reason = "The JMS listener " + name + " has returned, but its transaction can only roll back, so the attempt fails."
                     + " If it catches the exception of a statement or a @Transactional method, give that part a transaction of its own"
-                    + " with REQUIRES_NEW, or rethrow the exception";
-                caught = check.caughtFailure().orElse(null);
+                    + " with REQUIRES_NEW, give the listener NOT_SUPPORTED, or rethrow the exception"
+                    + (caught == null ? "" : ". It has caught " + AckError.describe(caught));
                 LOG.warn(reason, LoggedFailure.withoutPayload(caught));
                 throw caught == null ? new UnexpectedRollbackException(reason) : new UnexpectedRollbackException(reason, caught);
             }
