@@ -11,6 +11,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Failures {
     private static final int MAX_CAUSES = 20;
+    /** A consumer without a transaction needs no such module. */
+    private static final boolean HAS_JDBC = ModuleLayer.boot().findModule("java.sql").isPresent();
 
     private Failures() {
     }
@@ -22,7 +24,7 @@ final class Failures {
     static Outcome outcomeOf(Throwable failure, boolean isStopping, boolean isDisrupted) {
         return RetryTable.outcomeOf(failure, outcome -> switch (outcome) {
             case STOPPED -> isStopping;
-            case NO_ROOM -> hasState(failure, SqlQueueFullException.STATE);
+            case NO_ROOM -> HAS_JDBC && hasState(failure, SqlQueueFullException.STATE);
             case DISRUPTED -> isDisrupted;
             case NO_RIGHT -> MissingRight.isCauseOf(failure);
             default -> false;

@@ -1,7 +1,6 @@
 package dev.lockstep.spring;
 
 import dev.lockstep.client.ReceivedMessage;
-import dev.lockstep.client.SqlQueueFullException;
 import dev.lockstep.client.internal.ResultAcks;
 import dev.lockstep.client.internal.SqlAcks;
 import dev.lockstep.jms.message.JmsDelivery;
@@ -23,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class JmsOutcomes {
     /** Entries of messages that other consumers settle are never removed. */
     private static final int MAX_MESSAGES = 10_000;
+    private static final String QUEUE_FULL = "LK003";
 
     private final ListenerObserver observer;
     private final SqlAcks acks;
@@ -53,7 +53,7 @@ final class JmsOutcomes {
     Verdict failed(JmsDelivery delivery, Throwable failure, Throwable own, boolean isDisrupted) {
         Outcome outcome = RetryTable.outcomeOf(failure, one -> switch (one) {
             case STOPPED -> !isRunning.getAsBoolean();
-            case NO_ROOM -> Causes.of(failure).anyMatch(SqlQueueFullException.class::isInstance);
+            case NO_ROOM -> Causes.hasState(failure, QUEUE_FULL);
             case DISRUPTED -> isDisrupted;
             case NO_RIGHT -> acks.lacksRight(failure);
             default -> false;
