@@ -32,7 +32,10 @@ class IdleConsumerIT extends ConsumerFixture {
 
     private Gateway gateway(UnaryOperator<String> paths) throws IOException {
         return new Gateway(step -> null, answer -> answer, path -> {
-            requests.add(path);
+            // the group is checked once, before the first pop
+            if (!path.equals("/api/v1/pull/check") || !requests.isEmpty()) {
+                requests.add(path);
+            }
             return paths.apply(path);
         });
     }
