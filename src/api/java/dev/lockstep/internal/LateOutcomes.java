@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Keeps the outcomes that were refused because their lease had expired, which cannot be renewed while a transaction locks the message. Each
- * is reported at the next delivery, in place of a call. Otherwise a slow job would never reach the retry limit.
+ * Keeps the outcomes that were refused because their lease was lost, which cannot be renewed while a transaction locks the message. Each
+ * is reported at the next delivery, in place of a call. Otherwise a slow job might never reach the retry limit.
  *
  * @param <T> what the consumer needs to report an outcome
  */

@@ -41,6 +41,9 @@ public final class StepBody {
         if (ack.delay() != null) {
             node.put("delayMs", ack.delay().toMillis());
         }
+        if (ack.isLate()) {
+            node.put("late", true);
+        }
         if (ack.prefersBackoff()) {
             node.put("preferBackoff", true);
         }

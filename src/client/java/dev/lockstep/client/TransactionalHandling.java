@@ -149,7 +149,9 @@ final class TransactionalHandling implements Consumer.Handler {
         }
 
         private void report(Ack outcome) {
-            if (settlement.settle(outcome) != Settlement.Result.COMMITTED) {
+            // the lease cannot be renewed while the ack in SQL locks the message
+            boolean isLate = System.nanoTime() - leased.lease().endsAt() > 0;
+            if (settlement.settle(isLate ? outcome.late() : outcome) != Settlement.Result.COMMITTED) {
                 unreported.keep(leased.id(), leased.received().attempt(), new Unreported(outcome, System.nanoTime()));
             }
             assignment.failed(leased);

@@ -23,7 +23,7 @@ public final class AckParser {
 
     /** The fields of an ack. */
     public static final KnownNames FIELDS = KnownNames.of("field of an ack", "transactionId", "partitionId", "consumerGroup", "leaseId",
-            "status", "error", "delayMs", "preferBackoff", "offset")
+            "status", "error", "delayMs", "preferBackoff", "late", "offset")
         .advising("use status", "success", "ok", "failed", "requeue")
         .advising("use error", "reason", "errorMessage");
     /** For an ack that was refused and names no group. */
@@ -99,18 +99,23 @@ public final class AckParser {
         return withOptions(ack, item, where, ErrorCode.BAD_BODY);
     }
 
-    /** Adds the fields {@code offset} and {@code preferBackoff} to an ack, if its JSON has them. */
+    /** Adds the fields {@code offset}, {@code preferBackoff} and {@code late} to an ack, if its JSON has them. */
     public static Ack withOptions(Ack ack, JsonValue json, String where, ErrorCode ifInvalid) {
         JsonValue value = json.fieldOrNull("offset");
         if (value != null && (!value.isLong() || value.asLong() < 0)) {
             throw new Refusal(ifInvalid, where + ": offset must be an integer from 0, as the pop returned it");
         }
-        JsonValue prefers = json.fieldOrNull("preferBackoff");
-        if (prefers != null && !prefers.isBoolean()) {
-            throw new Refusal(ifInvalid, where + ": preferBackoff must be true or false");
-        }
         Ack placed = value == null ? ack : ack.offset(value.asLong());
-        return prefers != null && prefers.is(Kind.TRUE) ? placed.delayWithoutBackoff(ack.delay()) : placed;
+        Ack delayed = flag(json, "preferBackoff", where, ifInvalid) ? placed.delayWithoutBackoff(ack.delay()) : placed;
+        return flag(json, "late", where, ifInvalid) ? delayed.late() : delayed;
+    }
+
+    private static boolean flag(JsonValue ack, String field, String where, ErrorCode ifInvalid) {
+        JsonValue value = ack.fieldOrNull(field);
+        if (value != null && !value.isBoolean()) {
+            throw new Refusal(ifInvalid, where + ": " + field + " must be true or false");
+        }
+        return value != null && value.is(Kind.TRUE);
     }
 
     /** The field {@code delayMs} of an ack; null without it. */
