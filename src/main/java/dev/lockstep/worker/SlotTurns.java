@@ -39,19 +39,19 @@ final class SlotTurns {
         change(() -> limit = most);
     }
 
-    Bean newBean(String name) {
-        return new Bean(name);
+    Bean newBean(String name, String queue) {
+        return new Bean(name, queue);
     }
 
     /** Names the holders of the turns, if a bean has waited long without any. */
-    synchronized Optional<String> shortage() {
+    synchronized Optional<TurnShortage> shortage() {
         long now = nanoTime.getAsLong();
         return line.stream().filter(bean -> bean.held == 0 && now - bean.waitsSince >= LONG_WAIT.toNanos()).findFirst()
-            .map(bean -> "The bean " + bean.name + " has waited for a turn for " + Duration.ofNanos(now - bean.waitsSince).toSeconds()
-                + " seconds. The turns are held by "
+            .map(bean -> new TurnShortage(bean.queue, "The bean " + bean.name + " has waited for a turn for "
+                + Duration.ofNanos(now - bean.waitsSince).toSeconds() + " seconds. The turns are held by "
                 + holders.stream().sorted(Comparator.comparingInt(holder -> -holder.held))
                     .map(holder -> holder.name + " (" + holder.held + ")").collect(Collectors.joining(", "))
-                + ". Give what they wait for a timeout, give the waiting bean a maxSession, or raise LOCKSTEP_POOL_MAX");
+                + ". Give what they wait for a timeout, give the waiting bean a maxSession, or raise LOCKSTEP_POOL_MAX"));
     }
 
     private void change(Runnable change) {
@@ -75,12 +75,14 @@ final class SlotTurns {
     /** The slots of one bean. They get their turns in the order of asking. */
     final class Bean {
         private final String name;
+        private final String queue;
         private final Set<Turn> waiting = new LinkedHashSet<>();
         private int held;
         private long waitsSince;
 
-        private Bean(String name) {
+        private Bean(String name, String queue) {
             this.name = name;
+            this.queue = queue;
         }
 
         /** @param begin runs once, on the thread that makes room for the turn. It must be short, and must not throw */

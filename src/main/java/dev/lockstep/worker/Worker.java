@@ -77,7 +77,8 @@ final class Worker implements RunningHandler {
         // no event tells which messages a handler selects, so its slots do not wait for one
         State resting = selecting == null ? State.WAITING : State.IDLE;
         SlotTurns turns = sharesPool ? services.sharedTurns() : new SlotTurns(System::nanoTime);
-        this.ofSlots = new Slot.Shared(queue, dispatcher, this::handle, releases, turns.newBean(plan.name() + " on " + plan.queue()),
+        this.ofSlots = new Slot.Shared(queue, dispatcher, this::handle, releases,
+            turns.newBean(plan.name() + " on " + plan.queue(), plan.queue()),
             services.threads(), overdue, resting, e -> FAILURES.add(plan.name(), e));
         addSlots();
     }

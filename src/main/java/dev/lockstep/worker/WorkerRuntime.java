@@ -339,7 +339,7 @@ public class WorkerRuntime extends HandlerHost {
     }
 
     /** Which beans hold the turns, if another has long waited for one. */
-    public Optional<String> shortageOfTurns() {
+    public Optional<TurnShortage> shortageOfTurns() {
         return sharedTurns.shortage();
     }
 

@@ -85,14 +85,14 @@ class BeanTurnsIT {
         await().until(() -> hanging.size() == TURNS);
         push(healthy, 1);
 
-        String text = await().until(BeanTurnsIT::shortages, texts -> !texts.isEmpty()).get(0);
+        String text = await().until(() -> shortages(healthy), texts -> !texts.isEmpty()).get(0);
         assertTrue(text.startsWith("The bean " + Bean.class.getName() + " on " + healthy.name()), text);
         holders.forEach(queue -> assertTrue(text.contains(queue.name() + " (1)"), text));
 
         partner.complete(true);
         await().until(() -> handled.get() == TURNS + 1);
         // the route caches its answer
-        await().untilAsserted(() -> assertEquals(List.of(), shortages()));
+        await().untilAsserted(() -> assertEquals(List.of(), shortages(healthy)));
     }
 
     private TestQueue startHanging() {
@@ -116,9 +116,9 @@ class BeanTurnsIT {
         queue.pushAll(IntStream.range(0, messages).boxed().toList());
     }
 
-    private static List<String> shortages() {
+    private static List<String> shortages(TestQueue queue) {
         List<String> texts = new ArrayList<>();
-        for (JsonNode item : Http.ofTestServer().get("/api/v1/attention").json().get("items")) {
+        for (JsonNode item : Http.ofTestServer().get("/api/v1/attention?queue=" + queue.name()).json().get("items")) {
             if (item.get("kind").asText().equals("waits_for_turn")) {
                 texts.add(item.get("message").asText());
             }

@@ -26,7 +26,7 @@ class SlotTurnsTest {
 
     /** All slots of a new bean ask. */
     private List<SlotTurns.Turn> ask(int number, int slots) {
-        SlotTurns.Bean bean = turns.newBean("bean" + number);
+        SlotTurns.Bean bean = turns.newBean("bean" + number, "queue");
         List<SlotTurns.Turn> all = IntStream.range(0, slots).mapToObj(slot -> bean.newTurn(() -> begun.add(number))).toList();
         all.forEach(SlotTurns.Turn::ask);
         return all;
@@ -118,7 +118,7 @@ class SlotTurnsTest {
         now.addAndGet(SlotTurns.LONG_WAIT.toNanos() - 1);
         assertEquals(Optional.empty(), turns.shortage());
         now.incrementAndGet();
-        String text = turns.shortage().orElseThrow();
+        String text = turns.shortage().orElseThrow().text();
         assertTrue(text.startsWith("The bean bean3 has waited for a turn for 10 seconds. The turns are held by bean1 (2), bean2 (1)."),
             text);
 
