@@ -54,6 +54,8 @@ final class TransactionalHandling implements Consumer.Handler {
         private final Leased leased;
         private final Ack ack;
         private final Settlement settlement;
+        /** Renewals leave the message out while its ack in SQL locks it. */
+        private final long leaseEndsAt;
         private volatile Runnable ended = () -> { };
 
         Delivery(Assignment assignment, Turn turn) {
@@ -61,6 +63,7 @@ final class TransactionalHandling implements Consumer.Handler {
             this.turn = turn;
             this.leased = turn.message();
             this.ack = leased.received().ack();
+            this.leaseEndsAt = leased.lease().endsAt();
             this.settlement = new Settlement(plan.context(), completer, leased, false);
             if (leased.receipt() == null) {
                 throw new IllegalStateException("the server gave " + settlement.subject() + " no receipt: it is too old for an ack in SQL");
@@ -149,8 +152,7 @@ final class TransactionalHandling implements Consumer.Handler {
         }
 
         private void report(Ack outcome) {
-            // the lease cannot be renewed while the ack in SQL locks the message
-            boolean isLate = System.nanoTime() - leased.lease().endsAt() > 0;
+            boolean isLate = System.nanoTime() - leaseEndsAt > 0;
             if (settlement.settle(isLate ? outcome.late() : outcome) != Settlement.Result.COMMITTED) {
                 unreported.keep(leased.id(), leased.received().attempt(), new Unreported(outcome, System.nanoTime()));
             }
