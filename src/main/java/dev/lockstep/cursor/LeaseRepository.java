@@ -99,4 +99,10 @@ public class LeaseRepository extends PipelineRepository {
         CursorWriteRepository.release(pipeline, offsets.keySet(), token, delayMillis);
         offsets.forEach((cursor, own) -> OpenMessageWriteRepository.release(pipeline, cursor, token, own, delayMillis));
     }
+
+    /** Adds the statements that release the messages of an ordered partition behind the offset {@code last}. The others keep the lease. */
+    public static void shorten(Pipeline pipeline, UUID token, CursorKey cursor, long last) {
+        CursorLockRepository.lock(pipeline, List.of(cursor));
+        CursorWriteRepository.shorten(pipeline, cursor, token, last);
+    }
 }

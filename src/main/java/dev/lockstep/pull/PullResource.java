@@ -115,6 +115,11 @@ public class PullResource {
             @NotNull(message = "offsets must be a list of numbers") List<Long> offsets, @Nullable String partitionId) {
     }
 
+    public record ShortenBody(@Nullable String consumerGroup, @NotNull(message = "leaseId is required") String leaseId,
+            @NotNull(message = "partitionId is required") String partitionId,
+            @NotNull(message = "lastOffset is required") Long lastOffset) {
+    }
+
     public record Joined(String startAt) {
     }
 
@@ -190,13 +195,28 @@ public class PullResource {
     @QueueFrom(Source.CODE)
     public void release(byte[] body) {
         ReleaseBody request = requests.readKnown(body, ReleaseBody.class);
-        Optional<LeaseId> lease = LeaseId.parse(request.leaseId());
-        if (lease.isPresent() && !partitionRights.requireForLease(lease.get().partitionIds(),
-            () -> transactions.prepare(() -> leases.isLive(caller.get().tenant(), lease.get())))) {
-            return;
+        if (mayChange(request.leaseId())) {
+            pulls.release(caller.get(), Objects.requireNonNullElse(request.consumerGroup(), ""), request.leaseId(), request.partitionId(),
+                request.offsets());
         }
-        pulls.release(caller.get(), Objects.requireNonNullElse(request.consumerGroup(), ""), request.leaseId(), request.partitionId(),
-            request.offsets());
+    }
+
+    @POST
+    @Path("shorten")
+    @QueueFrom(Source.CODE)
+    public void shorten(byte[] body) {
+        ShortenBody request = requests.readKnown(body, ShortenBody.class);
+        if (mayChange(request.leaseId())) {
+            pulls.shorten(caller.get(), Objects.requireNonNullElse(request.consumerGroup(), ""), request.leaseId(), request.partitionId(),
+                request.lastOffset());
+        }
+    }
+
+    /** Without the permission, this refuses a live lease, and returns false for one that has ended. */
+    private boolean mayChange(String leaseId) {
+        Optional<LeaseId> lease = LeaseId.parse(leaseId);
+        return lease.isEmpty() || partitionRights.requireForLease(lease.get().partitionIds(),
+            () -> transactions.prepare(() -> leases.isLive(caller.get().tenant(), lease.get())));
     }
 
     @POST

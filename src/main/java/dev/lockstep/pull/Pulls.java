@@ -107,12 +107,24 @@ public class Pulls {
     /** Undoes the delivery of messages that still have this lease: on one of its partitions, or with null on all. */
     public void release(Caller caller, String group, String leaseId, @Nullable String partitionId, List<Long> offsets) {
         require(!offsets.isEmpty() && offsets.stream().allMatch(one -> one != null && one >= 0), "offsets must be numbers from 0");
+        LeaseId lease = partOf(leaseId, partitionId);
+        transactions.run(() ->
+            afterCommit.fire(releases.release(caller.tenant(), group.isEmpty() ? Ack.QUEUE_MODE : group, lease, offsets)));
+    }
+
+    /** Undoes the delivery of the messages behind an offset of an ordered partition. */
+    void shorten(Caller caller, String group, String leaseId, String partitionId, long lastOffset) {
+        require(lastOffset >= 0, "lastOffset must be a number from 0");
+        LeaseId lease = partOf(leaseId, partitionId);
+        transactions.run(() -> releases.shorten(caller.tenant(), group.isEmpty() ? Ack.QUEUE_MODE : group, lease, lastOffset));
+    }
+
+    private static LeaseId partOf(String leaseId, @Nullable String partitionId) {
         LeaseId whole = LeaseId.parse(leaseId).orElseThrow(() -> new Refusal(ErrorCode.BAD_REQUEST, "leaseId is none that a pop returns"));
         LeaseId lease = new LeaseId(whole.token(),
             whole.partitionIds().stream().filter(id -> partitionId == null || partitionId.equals(id.toString())).toList());
         require(!lease.partitionIds().isEmpty(), "partitionId is none of the lease");
-        transactions.run(() ->
-            afterCommit.fire(releases.release(caller.tenant(), group.isEmpty() ? Ack.QUEUE_MODE : group, lease, offsets)));
+        return lease;
     }
 
     /** Selectors keep asking what is deliverable, so they skip the finished partitions of a large queue. A browser looks at all. */

@@ -37,14 +37,30 @@ public class ReleaseRepository extends PipelineRepository {
     }
 
     /** Returns the partitions of the lease that are the tenant's. Others are left alone. Refuses a lease of another group. */
-    List<PartitionsReady> release(UUID tenant, String group, LeaseId lease, List<Long> offsets) {
+    private List<PartitionsReady> own(UUID tenant, String group, LeaseId lease) {
         Rows<Own> found = select(OWN, row -> new Own(new PartitionsReady(tenant, row.getString("name"), row.getLong("queue_id"),
             group, List.of(row.getLong("id"))), row.getBoolean("is_of_another")), lease.token(), group,
             SqlArray.bigints(lease.partitionIds()), tenant);
         if (found.list().stream().anyMatch(Own::isOfAnother)) {
             throw new Refusal(ErrorCode.BAD_REQUEST, "the lease is another group's; send the consumerGroup of the pop");
         }
-        List<PartitionsReady> own = found.list().stream().map(Own::partition).toList();
+        return found.list().stream().map(Own::partition).toList();
+    }
+
+    /** Releases the messages behind the offset {@code last}. */
+    void shorten(UUID tenant, String group, LeaseId lease, long last) {
+        Pipeline writing = new Pipeline();
+        for (PartitionsReady partition : own(tenant, group, lease)) {
+            CursorKey cursor = new CursorKey(partition.partitionIds().get(0), group);
+            LongLockRepository.failIfHeld(writing, lease.token(), Map.of(cursor, List.of()));
+            LeaseRepository.shorten(writing, lease.token(), cursor, last);
+        }
+        run(writing);
+    }
+
+    /** Returns the partitions that it has released. */
+    List<PartitionsReady> release(UUID tenant, String group, LeaseId lease, List<Long> offsets) {
+        List<PartitionsReady> own = own(tenant, group, lease);
         Pipeline writing = new Pipeline();
         if (!own.isEmpty()) {
             Map<CursorKey, List<Long>> messages = own.stream()

@@ -58,7 +58,8 @@ enum Action {
     PARKED_POP(6, history -> history.popper.popParked()),
     MORE_WORK(14, Action::work),
     MORE_RETENTION(2, RETENTION::run),
-    STEP_POP(6, history -> history.popper.popInStep());
+    STEP_POP(6, history -> history.popper.popInStep()),
+    SHORTEN(4, history -> history.popper.shorten());
 
     /** How often it is drawn, compared with the others. */
     final int weight;

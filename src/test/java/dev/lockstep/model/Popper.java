@@ -276,6 +276,20 @@ final class Popper {
         history.tell(model -> model.extend(delivery.lease().name(), minutes, success));
     }
 
+    void shorten() {
+        if (deliveries.isEmpty()) {
+            return;
+        }
+        Delivery last = history.dice.among(deliveries.subList(Math.max(0, deliveries.size() - 5), deliveries.size()));
+        Got got = last.got();
+        if (history.judge.isSure(model -> model.reader(last.group(), got.partition()).holdsInOrder(last.lease().name(), got.offset()))) {
+            history.log("%s: shorten %s to %s", last.group(), last.lease().name(), got);
+            ok(history.queue.post("pull/shorten", fields("consumerGroup", last.group(), "leaseId", last.leaseId(),
+                "partitionId", history.queue.partitionId(got.partition()), "lastOffset", got.offset())));
+            history.tell(model -> model.reader(last.group(), got.partition()).shorten(last.lease().name(), got.offset()));
+        }
+    }
+
     /** Pops and acks, as a consumer does that is at work. */
     void work() {
         String group = history.anyGroup();

@@ -14,7 +14,7 @@ enum Route {
     TIMER("(POST|DELETE) timers.*", Commit.TIMER, Recovery.KEY, ""),
     CANCEL("DELETE .*/jobs/.*", Commit.CANCELLATION, Recovery.KEY, "{\"outcome\":\"cancelled\"}"),
     CANCEL_BY_FILTER("POST .*/cancel-jobs", Commit.CANCELLATION, Recovery.NONE, ""),
-    EXTEND("POST lease/.*", Commit.SETTLEMENT, Recovery.REPEAT, ""),
+    EXTEND("POST lease/.*|POST pull/shorten", Commit.SETTLEMENT, Recovery.REPEAT, ""),
     SEEK("POST .*/seek", Commit.SETTLEMENT, Recovery.REPEAT, ""),
     PURGE("DELETE .*/messages", Commit.PURGE, Recovery.REPEAT, ""),
     GROUP("POST pull/open|POST .*/subscription", Commit.GROUP, Recovery.REPEAT, ""),

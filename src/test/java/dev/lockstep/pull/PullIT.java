@@ -11,6 +11,7 @@ import dev.lockstep.queues.Picker;
 import dev.lockstep.queues.Queues;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
+import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.LockstepArchive;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -78,6 +80,29 @@ class PullIT {
             queues.release(batch);
             assertEquals(List.of(), queues.popMany(queue, "g", 600, 10), "an earlier lease releases nothing");
         }
+    }
+
+    @Test
+    void shortensALeaseOnlyToOneOfItsUnsettledMessages() {
+        queues.open(queue, "g", WORK, 0);
+        push(queue, "named", 5);
+        List<Queues.Leased> batch = queues.popMany(queue, "g", 600, 10);
+        client.apply(new Step().ack(batch.get(0).ack()));
+        String partition = Long.toString(batch.get(0).ack().partitionId());
+        BiFunction<String, Long, Integer> shorten = (group, last) -> http.post("/api/v1/pull/shorten", Map.of("consumerGroup", group,
+            "leaseId", batch.get(0).ack().leaseId(), "partitionId", partition, "lastOffset", last)).status();
+
+        assertEquals(List.of(400, 400, 204, 204, 204), List.of(shorten.apply("other", 1L), shorten.apply("g", -1L), shorten.apply("g", 0L),
+            shorten.apply("g", 2L), shorten.apply("g", 3L)));
+
+        assertThrows(StepRefusedException.class, () -> client.apply(new Step().ack(batch.get(3).ack())));
+        client.apply(new Step().ack(batch.get(1).ack()));
+        assertEquals(List.of(), queues.popMany(queue, "g", 600, 10), "the rest of the lease still holds the partition");
+        client.apply(new Step().ack(batch.get(2).ack()));
+        assertEquals(204, shorten.apply("g", 3L), "the lease has ended");
+        assertEquals(List.of("3:1", "4:1"),
+            queues.popMany(queue, "g", 600, 10).stream().map(one -> one.head().offset() + ":" + one.attempt()).toList());
+        assertEquals(400, http.post("/api/v1/pull/shorten", Map.of("leaseId", batch.get(0).ack().leaseId())).status());
     }
 
     @Test
