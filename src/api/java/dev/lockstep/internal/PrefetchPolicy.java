@@ -11,7 +11,10 @@ import org.jspecify.annotations.NullMarked;
  * Decides how many messages a consumer prefetches, and how long it keeps them. A lease costs about the same for one message as for many,
  * so a busy consumer prefetches as many as it has completed in the last 50 ms. An idle or slow consumer prefetches nothing.
  *
- * <p>Times are in nanoseconds. This class is not thread-safe, except for {@link #now} and {@link #isStale}.
+ * <p>It also decides which jobs without a transaction are so short that their thread goes on before the ack is confirmed. An
+ * {@link AckWindow} limits those.
+ *
+ * <p>Times are in nanoseconds. This class is not thread-safe, except for {@link #now}, {@link #isStale} and {@link #recordJob}.
  */
 @NullMarked
 public final class PrefetchPolicy {
@@ -19,6 +22,9 @@ public final class PrefetchPolicy {
     public static final int MAX_MESSAGES = 1000;
     /** How long a thread stays with one ordered partition. */
     public static final Duration TIME_SLICE = Duration.ofMillis(100);
+    /** A job of this length, such as sending a mail, waits for its ack. */
+    static final long LONG_JOB = Duration.ofMillis(5).toNanos();
+    private static final long UNKNOWN = Long.MAX_VALUE;
     private static final long WINDOW = Duration.ofMillis(50).toNanos();
     /** The time to hand a message to an idle thread. Without it, a backlog that is about to expire would be released over and over. */
     private static final long HANDOVER_MILLIS = 20;
@@ -28,6 +34,10 @@ public final class PrefetchPolicy {
     private final Deque<Long> completedAt = new ArrayDeque<>();
     /** The moving average of a thread's time for one message; 0 if unknown. */
     private long timePerMessage;
+    /** The moving average of the handler's running time, without the ack. A lost update does no harm. */
+    private volatile long timePerJob = UNKNOWN;
+    /** What the last runs suggest that a thread will handle. */
+    private int usefulRun = MAX_MESSAGES;
 
     /**
      * Creates the policy of one consumer.
@@ -59,6 +69,40 @@ public final class PrefetchPolicy {
     public void recordDuration(long took) {
         long each = Math.max(1, took);
         timePerMessage = timePerMessage == 0 ? each : (3 * timePerMessage + each) / 4;
+    }
+
+    /** Whether the thread of a job that took so long may go on before its ack is confirmed. */
+    public static boolean isShort(long took) {
+        return took < LONG_JOB;
+    }
+
+    /** Records how long a handler without a transaction ran. */
+    public void recordJob(long took) {
+        long before = timePerJob;
+        timePerJob = before == UNKNOWN ? took : (3 * before + took) / 4;
+    }
+
+    /** Whether the recent jobs were short on average. */
+    public boolean areJobsShort() {
+        return isShort(timePerJob);
+    }
+
+    /**
+     * Records a run: messages of an ordered partition that one thread has leased together. One that ends early, as at a failure, has leased
+     * its rest in vain. The next may have twice as many messages as it handled.
+     *
+     * @param took without the last ack. Otherwise a slow server would shorten the runs, and so get even more calls
+     */
+    public void recordRun(int handled, int leased, long took) {
+        if (handled > 0) {
+            recordDuration(took / handled);
+        }
+        usefulRun = Math.min(MAX_MESSAGES, handled < leased ? 2 * handled : Math.max(usefulRun, 2 * handled));
+    }
+
+    /** The length of the next run. It fills three quarters of a time slice, because releasing leftover messages costs two more calls. */
+    public int runLength() {
+        return Math.max(1, Math.min(usefulRun, 3 * messagesPerTimeSlice() / 4));
     }
 
     /** Whether the buffer is at most half full, so that it is time to fetch. */

@@ -72,7 +72,7 @@ final class ConsumerContext {
         return wakeup;
     }
 
-    /** Only the {@link PrefetchBuffer} changes it, under its lock. */
+    /** Only the {@link PrefetchBuffer} calls the methods that are not thread-safe, under its lock. */
     PrefetchPolicy prefetch() {
         return prefetch;
     }

@@ -18,6 +18,8 @@ final class Releases {
 
     /** Each list has messages of one lease. */
     private final Queue<List<Leased>> pending = new ConcurrentLinkedQueue<>();
+    /** The messages with which their leases are to end. */
+    private final Queue<Leased> lastOfLeases = new ConcurrentLinkedQueue<>();
 
     /** Releases the messages now, or else at a later {@link #sendPending}. */
     void release(List<Leased> messages) {
@@ -35,8 +37,31 @@ final class Releases {
         pending.addAll(byLease(messages));
     }
 
+    /** The next {@link #shortenLeases} releases the messages behind this one in its partition. It does not block. */
+    void shortenLater(Leased last) {
+        lastOfLeases.add(last);
+    }
+
+    /**
+     * Retries during an outage, as long as the lease lasts. Other failures, as with a server that lacks the call, only delay the release
+     * until the job has ended.
+     */
+    void shortenLeases() {
+        for (Leased last = lastOfLeases.peek(); last != null; last = lastOfLeases.peek()) {
+            try {
+                last.lease().shorten(last.received().message());
+            } catch (RuntimeException e) {
+                ConsumerContext.LOG.log(Level.DEBUG, "A lease was not shortened", e);
+                if (FailedCalls.willPass(e) && !last.lease().hasLost(last.received().message())) {
+                    return;
+                }
+            }
+            lastOfLeases.remove();
+        }
+    }
+
     boolean hasPending() {
-        return !pending.isEmpty();
+        return !pending.isEmpty() || !lastOfLeases.isEmpty();
     }
 
     /** Returns false at the first release that has to be retried. */

@@ -14,7 +14,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -65,6 +67,30 @@ class LostLeaseIT {
         }
     }
 
+    /** Its acks of a run are under way when the lease ends. */
+    static class RunningService {
+        public static void main(String[] arguments) throws InterruptedException {
+            LockstepClient client = new LockstepClient(URI.create(arguments[0]));
+            Step jobs = new Step();
+            IntStream.range(0, 20).forEach(job -> jobs.push(arguments[1], job));
+            client.apply(jobs);
+            AtomicBoolean hasEndedLease = new AtomicBoolean();
+            CountDownLatch last = new CountDownLatch(1);
+            long stopped = System.nanoTime();
+            ConsumerContext context = new ConsumerContext(client.calls, Subscription.to(arguments[1], "g"), false, () -> stopped);
+            Consumer consumer = new Consumer(context, Consumers.STANDARD, StepHandling.of(context, (message, delivery) -> {
+                if (message.offset() == 1 && !hasEndedLease.getAndSet(true)) {
+                    client.apply(new Step().ack(delivery.ack().retry()));
+                } else if (message.offset() == 1) {
+                    last.countDown();
+                }
+                return null;
+            }));
+            last.await(1, TimeUnit.MINUTES);
+            consumer.close();
+        }
+    }
+
     @Deployment(testable = false)
     static WebArchive war() {
         return LockstepArchive.with();
@@ -82,6 +108,12 @@ class LostLeaseIT {
         String logged = logOf(AbortedService.class, Broker.unique("lost"));
         assertEquals(List.of(true), logged.lines().filter(line -> line.startsWith("WARNING") && line.contains("m-1"))
             .map(line -> line.contains("aborted")).toList(), logged);
+    }
+
+    @Test
+    void logsOneLineForAllUnconfirmedJobsOfALostLease() throws IOException {
+        String logged = logOf(RunningService.class, Broker.unique("lost"));
+        assertEquals(1, logged.lines().filter(line -> line.startsWith("WARNING") && line.contains("is lost")).count(), logged);
     }
 
     /** In a JVM of its own, because JBoss Modules on the class path of the tests swallows what is logged. */

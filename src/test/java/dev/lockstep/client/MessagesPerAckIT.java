@@ -22,6 +22,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
@@ -111,7 +112,7 @@ class MessagesPerAckIT {
         assertEquals(expected, String.join(" ", calls));
     }
 
-    /** The jobs that each committed step has acked. */
+    /** The jobs whose acks the slot has waited for. The others went in batches. */
     private String acks() {
         return steps.stream().map(step -> StepJson.stream(step.get("results")).filter(result -> result.has("dlq"))
             .map(result -> result.get("transactionId").asText()).collect(Collectors.joining())).collect(Collectors.joining(" "));
@@ -119,13 +120,13 @@ class MessagesPerAckIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"00", "01"})
-    void aRunIsAckedInOneStepWhichPopsTheNextAndWaitsForNoMore(String traceFlags) throws IOException {
+    void theLastAckOfARunPopsTheNextAndWaitsForNoMore(String traceFlags) throws IOException {
         client = LockstepClient.builder(Gateway.SERVER)
             .traceparent(() -> "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-" + traceFlags).build();
         consume((message, delivery) -> null);
 
         assertCalls(ALL_ONCE);
-        assertEquals("0 12345 67", acks());
+        assertEquals("0 5 7", acks());
         assertEquals(List.of(5, 2, 0), steps.stream().map(step -> step.at("/pop/messages").size()).toList());
     }
 
@@ -147,7 +148,7 @@ class MessagesPerAckIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"99, 0 12345 67", "100, 0 123 4567"})
+    @CsvSource({"99, 0 5 7", "100, 0 7"})
     void noCallBeginsAfterATenthOfASecondAndTheRestLosesNoAttempt(long millis, String expected) throws IOException {
         consumeWithThird((message, delivery) -> take(millis));
 
@@ -162,7 +163,7 @@ class MessagesPerAckIT {
         });
 
         assertCalls("0@1 1@1 2@1 3@1 3@2 4@1 5@1 6@1 7@1");
-        assertEquals("0 12 3 3 4567", acks());
+        assertEquals("0 3 3 7", acks());
     }
 
     @Test
@@ -171,7 +172,7 @@ class MessagesPerAckIT {
         consumeWithThird((message, delivery) -> new Step().push(receipts.name(), 3));
 
         assertCalls(ALL_ONCE);
-        assertEquals("0 12 3 45 67", acks());
+        assertEquals("0 3 5 7", acks());
         assertEquals(List.of("3"), receipts.drain("g"));
     }
 
@@ -181,7 +182,7 @@ class MessagesPerAckIT {
         consumeWithThird((message, delivery) -> new Step().ack(Ack.of("unknown", message.partitionId(), "other", null)));
 
         assertCalls(ALL_ONCE);
-        assertEquals("0 12 3 4567", acks());
+        assertEquals("0 3 7", acks());
         assertEquals(List.of("3"), TestQueue.payloads(queue.deadLetters()));
     }
 
@@ -198,7 +199,7 @@ class MessagesPerAckIT {
         consumeWithThird((message, delivery) -> gate.join());
 
         assertCalls("0@1 1@1 2@1 3@1 3@2 4@1 5@1 6@1 7@1");
-        assertEquals("0 12 3 3 4567", acks());
+        assertEquals("0 3 3 7", acks());
     }
 
     @ParameterizedTest
@@ -237,13 +238,28 @@ class MessagesPerAckIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, 502", "true, 500", "false, 503", "false, 413"})
+    @CsvSource({"true, 502", "true, 500", "false, 503"})
     void aFailedCallRepeatsNoJob(boolean reachesServer, int status) throws IOException {
         subscription = subscription.messagesPerAck(7);
         answerStep = step -> step == 1 ? new Answer(reachesServer, status, "") : null;
         consume((message, delivery) -> null);
 
         assertCalls(ALL_ONCE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {502, 500, 413})
+    void aFailedBatchRepeatsNoJob(int status) throws IOException {
+        subscription = subscription.messagesPerAck(7).concurrency(4);
+        consumeWithThird((message, delivery) -> gate.get());
+        await().until(() -> calls.contains("3@1") && queue.depth("g") == 5);
+        AtomicInteger batches = new AtomicInteger();
+        gateway.refuse(status, body -> body.contains("acknowledgments") && batches.incrementAndGet() <= 2);
+
+        gate.complete(null);
+
+        assertCalls(ALL_ONCE);
+        assertTrue(batches.get() > 0);
     }
 
     @Test

@@ -10,10 +10,14 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class PopSizerTest {
     private static final long MILLI = 1_000_000;
     private static final Prefetch WORK_QUEUE = new Prefetch(false, true, 0);
+    private static final Prefetch ORDERED = new Prefetch(true, true, 0);
     private static final Prefetch LIMITED = new Prefetch(false, false, 0);
     private static final Subscription FOUR = Subscription.to("q", "g").concurrency(4);
 
@@ -22,16 +26,18 @@ class PopSizerTest {
 
     /** Has just done 40 messages, of 5 ms each. */
     private PopSizer busy(Subscription subscription, Prefetch queue) {
-        PopSizer sizer = new PopSizer(subscription, policy);
-        sizer.notePop(queue);
+        PopSizer sizer = new PopSizer(subscription, true, policy);
+        if (queue != null) {
+            sizer.notePop(queue, BackgroundAcks.NONE, 1, 1);
+        }
         policy.recordCompleted(40, 200 * MILLI);
         return sizer;
     }
 
     @Test
     void beginsWithOneMessageOrAListForEachThread() {
-        assertEquals(Optional.of(new Sizes(1, 1, 1)), new PopSizer(FOUR, policy).next(4, 0));
-        assertEquals(Optional.of(new Sizes(64, 4, 16)), new PopSizer(FOUR.messagesPerTransaction(16), policy).next(4, 0));
+        assertEquals(Optional.of(new Sizes(1, 1, 1)), new PopSizer(FOUR, true, policy).next(4, 0));
+        assertEquals(Optional.of(new Sizes(64, 4, 16)), new PopSizer(FOUR.messagesPerTransaction(16), true, policy).next(4, 0));
     }
 
     @Test
@@ -52,8 +58,8 @@ class PopSizerTest {
 
     @Test
     void aSlowHandlerGetsNothingAhead() {
-        PopSizer sizer = new PopSizer(FOUR, policy);
-        sizer.notePop(WORK_QUEUE);
+        PopSizer sizer = new PopSizer(FOUR, true, policy);
+        sizer.notePop(WORK_QUEUE, BackgroundAcks.NONE, 1, 1);
         policy.recordCompleted(1, 1000 * MILLI);
         assertEquals(Optional.of(new Sizes(1, 1, 1)), sizer.next(1, 0));
     }
@@ -67,39 +73,70 @@ class PopSizerTest {
         }
     }
 
+    /** A consumer without transactions, which has just done 40 messages of 5 ms each. */
+    private PopSizer plain(Subscription subscription) {
+        policy.recordCompleted(40, 200 * MILLI);
+        return new PopSizer(subscription, false, policy);
+    }
+
     @Test
     void withBatchedAcksAPopDoublesUpToWhatTheThreadsDoIn50Millis() {
-        PopSizer sizer = busy(FOUR.concurrency(32).batchAcks(true), WORK_QUEUE);
+        PopSizer sizer = plain(FOUR.concurrency(32).batchAcks(true));
         now = 1000 * MILLI;
-        sizer.noteBatchedAcks(30);
+        policy.recordCompleted(1);
+        sizer.notePop(WORK_QUEUE, BackgroundAcks.ALL_JOBS, 30, 1);
         assertEquals(Optional.of(new Sizes(60, 60, 1)), sizer.next(0, 30));
         assertEquals(Optional.empty(), sizer.next(0, 31));
-        sizer.noteBatchedAcks(300);
+        sizer.notePop(WORK_QUEUE, BackgroundAcks.ALL_JOBS, 300, 1);
         assertEquals(320, sizer.next(0, 0).orElseThrow().batch());
-        sizer.noteBatchedAcks(0);
+        sizer.notePop(LIMITED, BackgroundAcks.NONE, 300, 1);
         assertEquals(Optional.empty(), sizer.next(0, 0));
         assertEquals(Optional.of(new Sizes(3, 3, 1)), sizer.next(3, 0));
     }
 
     @Test
     void batchedAcksLeaseNothingAheadIfThatIsTurnedOff() {
-        PopSizer sizer = busy(FOUR.batchAcks(true).leaseAhead(false), WORK_QUEUE);
-        sizer.noteBatchedAcks(30);
+        PopSizer sizer = plain(FOUR.batchAcks(true).leaseAhead(false));
+        sizer.notePop(WORK_QUEUE, BackgroundAcks.ALL_JOBS, 30, 1);
+        assertEquals(Optional.empty(), sizer.next(0, 0));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4999999, true", "5000000, false"})
+    void byDefaultOnlyShortJobsArePrefetched(long job, boolean prefetches) {
+        PopSizer sizer = plain(FOUR);
+        policy.recordJob(job);
+
+        sizer.notePop(WORK_QUEUE, BackgroundAcks.SHORT_JOBS, 30, 1);
+        assertEquals(prefetches, sizer.next(0, 0).isPresent());
+        sizer.notePop(ORDERED, BackgroundAcks.SHORT_JOBS, 1, 1);
+        assertEquals(prefetches ? 15 : 1, sizer.next(1, 0).orElseThrow().batch());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SHORT_JOBS", "ALL_JOBS"})
+    void threadsThatAreAllInLongJobsLeaseNothingAhead(BackgroundAcks acks) {
+        PopSizer sizer = plain(FOUR);
+        policy.recordJob(1);
+        sizer.notePop(WORK_QUEUE, acks, 30, 1);
+
+        now = 50 * MILLI + 1;
+
         assertEquals(Optional.empty(), sizer.next(0, 0));
     }
 
     @Test
     void aRunFitsIntoATimeSliceAndAMegabyteAndNoneIsLeasedAhead() {
-        PopSizer sizer = busy(FOUR.messagesPerAck(100), new Prefetch(true, true, 0));
+        PopSizer sizer = plain(FOUR.messagesPerAck(100));
 
-        sizer.noteRuns(true, 1000);
-        assertEquals(Optional.of(new Sizes(30, 2, 15)), sizer.next(2, 0));
+        sizer.notePop(ORDERED, BackgroundAcks.ALL_JOBS, 1, 1000);
+        assertEquals(Optional.of(new Sizes(30, 2, 15, true)), sizer.next(2, 0));
         assertEquals(Optional.empty(), sizer.next(0, 0));
-        sizer.noteRuns(true, 250_000);
-        assertEquals(Optional.of(new Sizes(8, 2, 4)), sizer.next(2, 0));
-        sizer.noteRuns(true, 5_000_000);
+        sizer.notePop(ORDERED, BackgroundAcks.ALL_JOBS, 1, 250_000);
+        assertEquals(Optional.of(new Sizes(8, 2, 4, true)), sizer.next(2, 0));
+        sizer.notePop(ORDERED, BackgroundAcks.ALL_JOBS, 1, 5_000_000);
         assertEquals(Optional.of(new Sizes(2, 2, 1)), sizer.next(2, 0));
-        sizer.noteRuns(false, 1000);
+        sizer.notePop(ORDERED, BackgroundAcks.NONE, 1, 1000);
         assertEquals(Optional.of(new Sizes(2, 2, 1)), sizer.next(2, 0));
     }
 

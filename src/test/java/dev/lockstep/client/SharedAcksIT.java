@@ -54,7 +54,7 @@ class SharedAcksIT {
     private final CompletableFuture<Void> batchesPass = new CompletableFuture<>();
     private LockstepClient client = new LockstepClient(Gateway.SERVER);
     private Subscription subscription = Subscription.to(queue.name(), "g").concurrency(SLOTS).leaseSeconds(300)
-        .backoff(Duration.ZERO, Duration.ZERO);
+        .backoff(Duration.ZERO, Duration.ZERO).batchAcks(false);
     private UnaryOperator<Answer> changeResponse = UnaryOperator.identity();
     private UnaryOperator<String> changePath = UnaryOperator.identity();
     private IntFunction<String> partition = job -> null;

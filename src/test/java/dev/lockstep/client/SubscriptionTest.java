@@ -1,8 +1,8 @@
 package dev.lockstep.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,10 +18,10 @@ class SubscriptionTest {
 
     @Test
     void batchAcksIsPartOfItsValue() {
-        assertFalse(plain.batchAcks());
+        assertNull(plain.batchAcks());
         assertNotEquals(plain, batching);
         assertEquals(batching, batching.batchAcks(true));
-        assertEquals(plain, batching.batchAcks(false));
+        assertNotEquals(plain, batching.batchAcks(false));
         assertSame(plain.observer(), batching.observer());
     }
 
@@ -29,9 +29,9 @@ class SubscriptionTest {
     void messagesPerAckIs1To1000AndPartOfItsValue() {
         Subscription runs = plain.messagesPerAck(1000);
 
-        assertEquals(1, plain.messagesPerAck());
+        assertEquals(0, plain.messagesPerAck());
         assertNotEquals(plain, runs);
-        assertEquals(plain, runs.messagesPerAck(1));
+        assertNotEquals(plain, runs.messagesPerAck(1));
         assertEquals(runs.batchAcks(true), batching.messagesPerAck(1000));
         assertEquals(1000, runs.observer(new ConsumerObserver() { }).concurrency(2).batchAcks(false).messagesPerAck());
         assertThrows(IllegalArgumentException.class, () -> plain.messagesPerAck(0));
@@ -39,12 +39,19 @@ class SubscriptionTest {
     }
 
     @Test
-    void theExamplesOfTheManualSetOneOptionEach() {
-        Subscription unordered = Subscription.to("thumbnails", "resizer").concurrency(16).batchAcks(true);
-        Subscription ordered = Subscription.to("readings", "dashboard").messagesPerAck(100);
+    void eachOptionAllowsMoreOnItsOwnKindOfPartitionAndTurnsTheDefaultOffOnBoth() {
+        assertEquals("SHORT_JOBS SHORT_JOBS", backgroundAcks(plain));
+        assertEquals("ALL_JOBS SHORT_JOBS", backgroundAcks(batching));
+        assertEquals("SHORT_JOBS ALL_JOBS", backgroundAcks(plain.messagesPerAck(2)));
+        assertEquals("NONE NONE", backgroundAcks(plain.batchAcks(false)));
+        assertEquals("NONE NONE", backgroundAcks(plain.messagesPerAck(1)));
+        assertEquals("NONE NONE", backgroundAcks(plain.leaseAhead(false)));
+        assertEquals("ALL_JOBS NONE", backgroundAcks(batching.messagesPerAck(1)));
+        assertEquals("NONE ALL_JOBS", backgroundAcks(plain.batchAcks(false).messagesPerAck(2)));
+    }
 
-        assertTrue(unordered.batchAcks() && unordered.messagesPerAck() == 1);
-        assertTrue(!ordered.batchAcks() && ordered.messagesPerAck() == 100);
+    private static String backgroundAcks(Subscription subscription) {
+        return BackgroundAcks.of(subscription, false) + " " + BackgroundAcks.of(subscription, true);
     }
 
     @Test

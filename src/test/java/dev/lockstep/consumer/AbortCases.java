@@ -23,7 +23,7 @@ public interface AbortCases extends Cases {
         });
     }
 
-    /** A run of {@code messagesPerAck} cannot know of an abort, so it may begin the next jobs during its first 100 ms. */
+    /** A run whose acks go in the background cannot know of an abort, so it may begin the next jobs during its first 100 ms. */
     private static String beyondRun(Run run) {
         return run.has(Trait.MESSAGES_PER_ACK) ? "work:100; " : "";
     }

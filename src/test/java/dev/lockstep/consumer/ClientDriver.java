@@ -31,9 +31,10 @@ final class ClientDriver implements RemoteDriver, AutoCloseable {
             lists, lists.with(Trait.PREFETCH), regular.with(Trait.TIMEOUT), plain.with(Trait.PREFETCH, Trait.TIMEOUT),
             lists.with(Trait.TIMEOUT)));
         Variant batching = regular.with(Trait.PREFETCH, Trait.BATCH_ACKS);
-        all.addAll(List.of(regular.with(Trait.UNSHARED_ACKS), batching, batching.with(Trait.ORDERED), batching.with(Trait.TIMEOUT)));
+        all.addAll(List.of(regular.with(Trait.UNSHARED_ACKS), batching, batching.with(Trait.TIMEOUT)));
         Variant runs = regular.with(Trait.PREFETCH, Trait.ORDERED, Trait.MESSAGES_PER_ACK);
         all.addAll(List.of(runs, runs.with(Trait.TIMEOUT)));
+        all.addAll(Variant.onBothQueues(regular.with(Trait.PREFETCH), regular.with(Trait.PREFETCH, Trait.TIMEOUT)));
         return all;
     }
 

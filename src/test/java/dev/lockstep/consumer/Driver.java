@@ -27,9 +27,10 @@ public interface Driver {
     record Settings(String queue, String group, int concurrency, int leaseSeconds) {
         /** For consumers that are built on the Java client. */
         public Subscription subscription(Variant variant) {
-            return new Subscription(queue, group, true, concurrency, leaseSeconds).backoff(FIRST_DELAY, MAX_DELAY)
-                .leaseAhead(variant.has(Trait.PREFETCH)).messagesPerTransaction(variant.messagesPerTransaction())
-                .batchAcks(variant.has(Trait.BATCH_ACKS)).messagesPerAck(variant.has(Trait.MESSAGES_PER_ACK) ? 16 : 1);
+            Subscription plain = new Subscription(queue, group, true, concurrency, leaseSeconds).backoff(FIRST_DELAY, MAX_DELAY)
+                .leaseAhead(variant.has(Trait.PREFETCH)).messagesPerTransaction(variant.messagesPerTransaction());
+            Subscription batching = variant.has(Trait.BATCH_ACKS) ? plain.batchAcks(true) : plain;
+            return variant.has(Trait.MESSAGES_PER_ACK) ? batching.messagesPerAck(16) : batching;
         }
     }
 

@@ -57,8 +57,10 @@ final class Consumers implements AutoCloseable {
     private RemoteLockstep.Consuming startClient(Group group, ServerProcess node) {
         LockstepClient client = new LockstepClient(URI.create("http://localhost:" + node.httpPort()));
         Subscription subscription = Subscription.to(group.queue(), group.name()).where(group.where()).concurrency(group.slots())
-            .backoff(Outcome.DELAY, Outcome.DELAY).batchAcks(group.kind() == Group.Kind.CLIENT_BATCH_ACKS)
-            .messagesPerAck(group.kind() == Group.Kind.CLIENT_BATCH_ACKS ? 10 : 1);
+            .backoff(Outcome.DELAY, Outcome.DELAY);
+        if (group.kind() == Group.Kind.CLIENT_BATCH_ACKS) {
+            subscription = subscription.batchAcks(true).messagesPerAck(10);
+        }
         if (group.kind() == Group.Kind.CLIENT_TRANSACTIONAL) {
             return client.consume(subscription, Transactor.of(nodes.pool),
                 (message, transaction) -> group.ledger().run(message.transactionId()).ofHandler());

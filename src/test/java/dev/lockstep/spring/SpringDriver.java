@@ -62,7 +62,8 @@ public final class SpringDriver implements RemoteDriver, AutoCloseable {
         Variant regular = Variant.of(Trait.SPRING, Trait.RESULTS, Trait.STOP_SIGNAL);
         Variant plain = regular.with(Trait.TRANSACTIONAL, Trait.CALLBACKS);
         Variant lists = plain.with(Trait.PREFETCH, Trait.LISTS);
-        List<Variant> all = new ArrayList<>(Variant.onBothQueues(regular, plain.with(Trait.PREFETCH, Trait.UNUSED_LIST_OPTION),
+        List<Variant> all = new ArrayList<>(Variant.onBothQueues(regular.with(Trait.PREFETCH),
+            plain.with(Trait.PREFETCH, Trait.UNUSED_LIST_OPTION),
             plain.with(Trait.JPA), lists, lists.with(Trait.JPA), regular.with(Trait.TIMEOUT),
             plain.with(Trait.JPA, Trait.PREFETCH, Trait.TIMEOUT), lists.with(Trait.TIMEOUT)));
         all.addAll(Variant.onBothQueues(regular.with(Trait.PREFETCH, Trait.BATCH_ACKS, Trait.MESSAGES_PER_ACK)));

@@ -32,7 +32,8 @@ import org.postgresql.ds.PGSimpleDataSource;
 final class Bookkeepers implements AutoCloseable {
     private static final List<String> QUEUES = List.of("credits", "fees");
     private static final List<Integer> PER_TRANSACTION = List.of(1, 5);
-    private static final List<String> MAILERS = List.of("steps", "batches");
+    private static final List<String> MAILERS = List.of("steps", "batches", "defaults");
+    private static final List<String> MAILERS_IN_ORDER = List.of("runs", "defaults");
 
     private final Set<String> mailed = ConcurrentHashMap.newKeySet();
     private final Map<String, Set<String>> mailedCredits = new ConcurrentHashMap<>();
@@ -60,18 +61,22 @@ final class Bookkeepers implements AutoCloseable {
         }
         for (String group : MAILERS) {
             client.queues().open("fees", group, List.of(), 0);
-            Subscription subscription = Subscription.to("fees", group).concurrency(6).leaseSeconds(3).batchAcks(group.equals("batches"))
+            Subscription subscription = Subscription.to("fees", group).concurrency(6).leaseSeconds(3)
                 .backoff(Duration.ofMillis(5), Duration.ofMillis(5));
-            consumers.add(client.consume(subscription, (message, delivery) -> mail(group, message.as(Debit.class))));
+            consumers.add(client.consume(group.equals("defaults") ? subscription : subscription.batchAcks(group.equals("batches")),
+                (message, delivery) -> mail(group, message.as(Debit.class))));
         }
-        client.queues().open("credits", "runs", List.of(), 0);
-        consumers.add(client.consume(Subscription.to("credits", "runs").concurrency(2).leaseSeconds(3).messagesPerAck(5)
-            .backoff(Duration.ofMillis(5), Duration.ofMillis(5)), (message, delivery) -> {
+        for (String group : MAILERS_IN_ORDER) {
+            client.queues().open("credits", group, List.of(), 0);
+            Subscription subscription = Subscription.to("credits", group).concurrency(2).leaseSeconds(3)
+                .backoff(Duration.ofMillis(5), Duration.ofMillis(5));
+            consumers.add(client.consume(group.equals("defaults") ? subscription : subscription.messagesPerAck(5), (message, delivery) -> {
                 Debit debit = message.as(Debit.class);
-                mail("runs", debit);
-                mailedCredits.computeIfAbsent(debit.account(), any -> new CopyOnWriteArraySet<>()).add(debit.id());
+                mail("ordered " + group, debit);
+                mailedCredits.computeIfAbsent(group + debit.account(), any -> new CopyOnWriteArraySet<>()).add(debit.id());
                 return null;
             }));
+        }
     }
 
     private Step mail(String group, Debit debit) {
@@ -121,8 +126,8 @@ final class Bookkeepers implements AutoCloseable {
                     "fees-" + size);
             });
         }
-        ScriptedMessages.await().pollDelay(Duration.ZERO)
-            .untilAsserted(() -> assertEquals(debits, List.copyOf(mailedCredits.getOrDefault(account, Set.of())), "runs"));
+        MAILERS_IN_ORDER.forEach(group -> ScriptedMessages.await().pollDelay(Duration.ZERO)
+            .untilAsserted(() -> assertEquals(debits, List.copyOf(mailedCredits.getOrDefault(group + account, Set.of())), group)));
         MAILERS.forEach(group -> ScriptedMessages.await().pollDelay(Duration.ZERO).untilAsserted(
             () -> assertEquals(List.of(), debits.stream().filter(debit -> !mailed.contains(group + debit)).toList(), group)));
     }
