@@ -195,6 +195,12 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
         return maxUnordered > 0 && maxUnordered < batch ? withBatch(maxUnordered) : this;
     }
 
+    /** The same request for so many messages of an ordered partition, or one of a work queue. */
+    public PopRequest forRun(int messages) {
+        return new PopRequest(messages, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, where,
+            whereFault, autopilot, messages, 1, isOfJms, memory);
+    }
+
     private PopRequest sized(int messages, int claimed, Autopilot by) {
         return new PopRequest(messages, claimed, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, where,
             whereFault, by, perPartition, maxUnordered, isOfJms, memory);

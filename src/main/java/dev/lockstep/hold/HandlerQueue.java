@@ -166,6 +166,11 @@ public final class HandlerQueue {
         return allowsPrefetch;
     }
 
+    /** Whether the acks of several jobs can share a step without a visible effect. */
+    public boolean sharesAcks() {
+        return allowsPrefetch && !node.pops.recordsSteps();
+    }
+
     /** Whether a claim in a handler's transaction has lately met a large message, which the fast claim would take in vain. */
     public boolean expectsLarge() {
         return System.nanoTime() - expectsLargeUntil < 0;
@@ -177,26 +182,35 @@ public final class HandlerQueue {
 
     /** Leases messages of any partition, as a client's pop does. */
     public List<HeldMessage> pop(int most) {
+        return pop(request.withBatch(most));
+    }
+
+    /** Leases up to so many messages of an ordered partition, or one of a work queue. */
+    public List<HeldMessage> popRun(int most) {
+        return pop(request.forRun(most));
+    }
+
+    private List<HeldMessage> pop(PopRequest sized) {
         // a pop with a filter creates no queue, and one without accepts any
         if (request.where() != null || mayHaveLostFilter) {
             open();
         }
-        return lease(most, false, one -> node.pops.attempt(Caller.ANONYMOUS, target, one)).messages();
+        return lease(sized, false, one -> node.pops.attempt(Caller.ANONYMOUS, target, one)).messages();
     }
 
     /** Leases messages of a partition that the caller has, in a transaction of its own. */
     public Found lease(long partitionId, int most) {
-        return lease(most, false, one -> node.pops.attempt(index(), one, partitionId));
+        return lease(request.withBatch(most), false, one -> node.pops.attempt(index(), one, partitionId));
     }
 
     /** The same for messages that have to wait behind others. It stops before a large one. */
     public Found prefetch(long partitionId, int most) {
-        return lease(most, true, one -> node.pops.attempt(index(), one, partitionId));
+        return lease(request.withBatch(most), true, one -> node.pops.attempt(index(), one, partitionId));
     }
 
     /** Leases one particular message of a work queue, if it is due. */
     Found leaseOffset(long offset) {
-        return lease(1, false, one -> node.pops.claimAlone(new PopCall(Caller.DEFAULT_TENANT, one,
+        return lease(request.withBatch(1), false, one -> node.pops.claimAlone(new PopCall(Caller.DEFAULT_TENANT, one,
             new PopCall.Named(PopTarget.partition(name(), Push.DEFAULT_PARTITION), List.of(offset)))));
     }
 
@@ -205,10 +219,10 @@ public final class HandlerQueue {
         return node.transactions.call(() -> node.held.firstRetry(Caller.DEFAULT_TENANT, name(), request.group(), own, orAnyFailed));
     }
 
-    private Found lease(int most, boolean isPrefetch, Function<PopRequest, Delivery> pop) {
+    private Found lease(PopRequest sized, boolean isPrefetch, Function<PopRequest, Delivery> pop) {
         MessageMemory memory = new MessageMemory(this, isPrefetch);
         try {
-            Delivery delivery = memory.during(() -> pop.apply(request.withBatch(most).reserving(memory)), claimed -> !claimed.isEmpty());
+            Delivery delivery = memory.during(() -> pop.apply(sized.reserving(memory)), claimed -> !claimed.isEmpty());
             for (Candidate candidate : delivery.decision().candidates()) {
                 hasLimits = candidate.limits() != null;
                 isWorkQueue = candidate.sharing() != null;

@@ -1,5 +1,6 @@
 package dev.lockstep.hold;
 
+import dev.lockstep.cursor.LeaseRepository;
 import dev.lockstep.hold.HeldMessage.LeasedBatch;
 import dev.lockstep.platform.wake.AfterCommit;
 import jakarta.ejb.Stateless;
@@ -33,5 +34,10 @@ public class LeaseService {
     public void release(LeasedBatch batch, List<HeldMessage> messages, long delayMillis) {
         held.run(pipeline -> messages.get(0).undo(pipeline, messages, delayMillis));
         afterCommit.fire(List.of(batch.released()));
+    }
+
+    /** Releases the messages behind this one in its ordered partition. */
+    public void shorten(HeldMessage last) {
+        held.run(pipeline -> LeaseRepository.shorten(pipeline, last.token(), last.taken().cursor(), last.message().offset()));
     }
 }

@@ -78,7 +78,7 @@ public class Pops {
         return switches.isOn(Switch.POP_MAINTENANCE);
     }
 
-    boolean recordsSteps() {
+    public boolean recordsSteps() {
         return switches.isOn(Switch.RECORD_STEPS);
     }
 

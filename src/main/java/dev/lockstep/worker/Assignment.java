@@ -40,6 +40,7 @@ final class Assignment {
     private final long since = System.nanoTime();
     private final AtomicBoolean hasEnded = new AtomicBoolean();
     private int begun;
+    private boolean isCutShort;
 
     private Assignment(List<HeldMessage> messages, Consumer<Ending> onEnd) {
         this.messages = messages;
@@ -52,19 +53,38 @@ final class Assignment {
     }
 
     /** Whether there is another message. If so, the caller has to handle it or give it back. */
-    boolean hasNext() {
+    synchronized boolean hasNext() {
         return begun < messages.size();
     }
 
     /** Whether the next message has waited so long behind the others that it must be given back. */
-    boolean isStale() {
-        long waited = System.nanoTime() - since;
+    private boolean isStale() {
+        long waited = age();
         return begun > 0 && begun < messages.size()
             && (waited > PrefetchBuffer.MAX_WAIT.toNanos() || PrefetchPolicy.hasExpired(waited, messages.get(begun).message().ttlMillis()));
     }
 
-    HeldMessage next() {
-        return messages.get(begun++);
+    /** Empty if no message is left, or the rest must be given back. */
+    synchronized Optional<HeldMessage> next() {
+        return hasNext() && !isStale() ? Optional.of(messages.get(begun++)) : Optional.empty();
+    }
+
+    /** Returns the running message of an ordered partition, once, if those behind it must be given back. */
+    synchronized Optional<HeldMessage> cutShort() {
+        if (isCutShort || !isStale() || messages.get(0).isShared()) {
+            return Optional.empty();
+        }
+        isCutShort = true;
+        return Optional.of(messages.get(begun - 1));
+    }
+
+    synchronized int begun() {
+        return begun;
+    }
+
+    /** In nanoseconds. */
+    long age() {
+        return System.nanoTime() - since;
     }
 
     List<HeldMessage> messages() {

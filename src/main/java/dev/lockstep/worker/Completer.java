@@ -115,12 +115,12 @@ final class Completer {
             try {
                 rest.run();
             } catch (RuntimeException | Error e) {
-                report(e);
+                report(failed, e);
             }
         }
     }
 
-    private void report(Throwable failure) {
+    static void report(Consumer<Throwable> failed, Throwable failure) {
         try {
             failed.accept(failure);
         } catch (RuntimeException | Error ignored) {

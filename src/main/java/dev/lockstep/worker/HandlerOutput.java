@@ -92,6 +92,11 @@ public final class HandlerOutput {
         return List.copyOf(writes);
     }
 
+    /** Whether nothing but the ack is still to be applied. */
+    synchronized boolean isEmpty() {
+        return pushes.isEmpty() && timers.isEmpty() && keys.isEmpty() && positions.isEmpty();
+    }
+
     /** What is still to be applied, without the ack. */
     synchronized Step step() {
         Step step = new Step();

@@ -89,6 +89,21 @@ public class HandlerSettlementService implements ContextSteps {
         }
     }
 
+    /**
+     * Completes the messages of calls without a step in one commit, outside a transaction.
+     *
+     * @throws StepRefusedException {@code REJECTED_ACK} if any lease is lost
+     */
+    void ackAndCommit(List<HandlerCall> calls) {
+        Step step = new Step();
+        calls.forEach(call -> step.ack(call.held().ack()));
+        try {
+            batches.commit(StepCall.of(calls.get(0).caller(), step, null).with(HandlerPart.NOTHING));
+        } finally {
+            CallMemory.release();
+        }
+    }
+
     private Kind settle(HandlerCall call, Disposition disposition, Function<StepCall, Outcome> apply) {
         Ack ack = disposition.ack(call.held());
         Step step = disposition.keepsWork() ? call.output().step() : new Step();

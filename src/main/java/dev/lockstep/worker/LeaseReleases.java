@@ -43,6 +43,12 @@ final class LeaseReleases {
         awaitRedelivery(messages.get(0));
     }
 
+    /** Releases the messages that wait behind this running one in its ordered partition. */
+    void releaseBehind(HeldMessage running) {
+        services.releases().run(() -> services.leases().shorten(running), Objects.requireNonNull(running.lease()).lease().seconds(),
+            () -> { });
+    }
+
     /** Releases the buffered messages that have waited too long. */
     void releaseStale() {
         releaseRemoved(worker.buffer()::removeStale);

@@ -118,7 +118,8 @@ final class LeasingSource implements MessageSource {
     }
 
     private Optional<Assignment> pop() {
-        List<HeldMessage> leased = queue.pop(queue.allowsPrefetch() ? Math.min(worker.plan().batch(), buffer.batchSize()) : 1);
+        List<HeldMessage> leased = worker.acksInBackground() ? queue.popRun(buffer.runLength())
+            : queue.pop(queue.allowsPrefetch() ? Math.min(worker.plan().batch(), buffer.batchSize()) : 1);
         // an event wakes only one slot for a partition, but a work queue may have messages for many
         worker.wake(leased.stream().anyMatch(held -> held.lease() != null && held.lease().sharesMore()) ? 2 : 0);
         return assignWhole(leased);

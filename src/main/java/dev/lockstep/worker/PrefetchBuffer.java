@@ -116,6 +116,19 @@ final class PrefetchBuffer {
         policy.recordDuration(ofMessage.toNanos());
     }
 
+    void recordJob(long took) {
+        policy.recordJob(took);
+    }
+
+    synchronized void recordRun(int handled, int leased, long took) {
+        policy.recordRun(handled, leased, took);
+    }
+
+    /** How many messages of an ordered partition a slot should lease, if its acks go in the background. */
+    synchronized int runLength() {
+        return policy.areJobsShort() ? policy.runLength() : 1;
+    }
+
     /** How many messages a slot should lease for itself. */
     synchronized int batchSize() {
         return policy.messagesPerTimeSlice();

@@ -1,15 +1,20 @@
 package dev.lockstep.worker;
 
+import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.hold.Recheck;
+import dev.lockstep.internal.AckWindow;
 import dev.lockstep.internal.CallState;
+import dev.lockstep.internal.PrefetchPolicy;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.worker.Assignment.Done;
+import dev.lockstep.worker.BackgroundAcks.Finished;
 import dev.lockstep.worker.Disposition.Action;
 import dev.lockstep.worker.spi.WorkerEvent.Kind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -24,8 +29,11 @@ public class RegularMode {
     @Inject
     private UncountedFailures uncounted;
 
+    /** Who settles a message. */
+    private enum Way { IN_SLOT, COMPLETER, SHARED_ACK }
+
     /** The messages that a slot has leased. */
-    private record Lease(RunningHandler worker, LeaseReleases releases, Assignment taken) {
+    private record Lease(RunningHandler worker, LeaseReleases releases, Assignment taken, AckWindow window) {
         void redeliver() {
             releases.redeliver(taken.messages());
         }
@@ -42,14 +50,19 @@ public class RegularMode {
      *
      * @param watch gets the deadline of each call. If that takes a call over, it settles instead
      */
-    void handle(RunningHandler worker, LeaseReleases releases, Assignment taken, Consumer<Deadline> watch) {
-        Lease lease = new Lease(worker, releases, taken);
+    void handle(RunningHandler worker, LeaseReleases releases, Assignment taken, AckWindow window, Consumer<Deadline> watch) {
+        Lease lease = new Lease(worker, releases, taken, window);
+        window.beginRun();
         boolean isHandedOver = false;
         try {
             boolean goesOn = true;
-            while (goesOn && taken.hasNext() && worker.isWorking() && !taken.isStale()) {
+            while (goesOn && worker.isWorking() && !window.isRunRefused()) {
+                Optional<HeldMessage> next = taken.next();
+                if (next.isEmpty()) {
+                    break;
+                }
                 CallState state = new CallState();
-                HandlerCall call = worker.call(List.of(taken.next()), state, null);
+                HandlerCall call = worker.call(List.of(next.get()), state, null);
                 Disposition disposition;
                 try {
                     watch.accept(Deadline.withoutTransaction(state, worker.plan().timeout(), call::timeOut,
@@ -61,20 +74,37 @@ public class RegularMode {
                 if (isHandedOver) {
                     return;
                 }
-                isHandedOver = call.held().isShared() && !taken.hasNext() && worker.buffer().size() > 0 && !worker.keepsOrder();
-                if (isHandedOver) {
+                long took = state.age().toNanos();
+                recordJob(lease, call, took);
+                Way way = wayOf(lease, call, disposition, took);
+                isHandedOver = way != Way.IN_SLOT && call.held().isShared();
+                if (way != Way.SHARED_ACK && worker.plan().concurrency() == 1) {
+                    // the events of a single slot stay in order
+                    window.awaitEmpty();
+                }
+                if (way == Way.COMPLETER) {
                     worker.completer().submit(() -> settleAndEnd(lease, call, disposition));
+                    return;
+                }
+                worker.completer().awaitRoom();
+                if (way == Way.SHARED_ACK) {
+                    ackInBackground(lease, call, disposition, took);
                 } else {
-                    worker.completer().awaitRoom();
-                    goesOn = settle(lease, call, disposition);
+                    goesOn = settleInTurn(lease, call, disposition);
                     recordDuration(worker, state.age());
                 }
             }
-            if (goesOn) {
+            if (taken.hasNext()) {
+                recordRun(lease);
+            }
+            if (goesOn && taken.hasNext()) {
+                // a release ends the lease that those acks need
+                window.awaitEmpty();
                 lease.releaseRest();
             }
         } catch (RuntimeException | Error e) {
             if (!isHandedOver) {
+                window.awaitEmpty();
                 lease.redeliver();
             }
             throw e;
@@ -82,6 +112,102 @@ public class RegularMode {
             if (!isHandedOver) {
                 taken.end(new Done(Recheck.ON_EVENT));
             }
+        }
+    }
+
+    /** A slot goes on only after a short job, and only if it has another. */
+    private static Way wayOf(Lease lease, HandlerCall call, Disposition disposition, long took) {
+        RunningHandler worker = lease.worker();
+        boolean isShared = call.held().isShared();
+        boolean hasAnother = isShared ? !lease.taken().hasNext() && worker.buffer().size() > 0 : lease.taken().hasNext();
+        if (!hasAnother || !(worker.isBean() || PrefetchPolicy.isShort(took))) {
+            return Way.IN_SLOT;
+        }
+        if (worker.acksInBackground() && isBareAck(call, disposition) && !call.isLeaseLost()) {
+            return Way.SHARED_ACK;
+        }
+        return isShared && !worker.keepsOrder() ? Way.COMPLETER : Way.IN_SLOT;
+    }
+
+    private static boolean isBareAck(HandlerCall call, Disposition disposition) {
+        return disposition.action() == Action.COMPLETE && call.output().isEmpty();
+    }
+
+    private void ackInBackground(Lease lease, HandlerCall call, Disposition disposition, long took) {
+        AckWindow window = lease.window();
+        boolean isShared = call.held().isShared();
+        lease.worker().acks().submit(new Finished(call, disposition, window, () -> settle(lease, call, disposition), isConfirmed -> {
+            try {
+                if (isShared) {
+                    lease.taken().end(new Done(Recheck.ON_EVENT));
+                } else if (!isConfirmed) {
+                    window.refuseRun();
+                }
+            } finally {
+                window.remove(took);
+            }
+        }));
+        window.add(took);
+        window.awaitRoom();
+    }
+
+    /** Acks the jobs in one step. If that fails, each gets its own, which finds out why. */
+    void confirm(List<Finished> jobs) {
+        int ended = 0;
+        try {
+            boolean areAcked = ackTogether(jobs);
+            while (ended < jobs.size()) {
+                Finished job = jobs.get(ended);
+                boolean isConfirmed = areAcked ? reportSuccess(job) : settleAlone(job);
+                ended++;
+                job.onEnd().accept(isConfirmed);
+            }
+        } finally {
+            while (ended < jobs.size()) {
+                jobs.get(ended++).onEnd().accept(false);
+            }
+        }
+    }
+
+    private boolean ackTogether(List<Finished> jobs) {
+        try {
+            settlements.ackAndCommit(jobs.stream().map(Finished::call).toList());
+            return true;
+        } catch (RuntimeException e) {
+            return false;
+        }
+    }
+
+    private boolean reportSuccess(Finished job) {
+        uncounted.forget(job.call());
+        job.call().report(job.disposition(), Kind.SUCCEEDED);
+        return true;
+    }
+
+    private static boolean settleAlone(Finished job) {
+        return !reportIfRefused(job.window(), job.call(), job.disposition()) && job.settleAlone().getAsBoolean();
+    }
+
+    /** The ack that has ended the run has logged why. */
+    private static boolean reportIfRefused(AckWindow window, HandlerCall call, Disposition disposition) {
+        boolean isRefused = !call.held().isShared() && window.isRunRefused();
+        if (isRefused) {
+            call.reportAbandoned(disposition, "an earlier ack of its partition has failed");
+        }
+        return isRefused;
+    }
+
+    private static void recordJob(Lease lease, HandlerCall call, long took) {
+        lease.worker().buffer().recordJob(took);
+        if (!lease.taken().hasNext() && !call.held().isShared()) {
+            recordRun(lease);
+        }
+    }
+
+    private static void recordRun(Lease lease) {
+        if (lease.worker().acksInBackground()) {
+            Assignment run = lease.taken();
+            lease.worker().buffer().recordRun(run.begun(), run.messages().size(), run.age());
         }
     }
 
@@ -95,7 +221,7 @@ public class RegularMode {
     /** Finishes an assignment in another thread than that of its last call. */
     private void settleAndEnd(Lease lease, HandlerCall call, Disposition disposition) {
         try {
-            if (settle(lease, call, disposition)) {
+            if (settleInTurn(lease, call, disposition)) {
                 lease.releaseRest();
             }
         } catch (RuntimeException | Error e) {
@@ -104,6 +230,18 @@ public class RegularMode {
         } finally {
             lease.taken().end(new Done(Recheck.ON_EVENT));
         }
+    }
+
+    /** On an ordered partition, this waits for the earlier acks. Returns whether the rest of the lease can be handled. */
+    private boolean settleInTurn(Lease lease, HandlerCall call, Disposition disposition) {
+        if (!call.held().isShared()) {
+            lease.window().awaitEmpty();
+        }
+        if (reportIfRefused(lease.window(), call, disposition)) {
+            lease.redeliver();
+            return false;
+        }
+        return settle(lease, call, disposition);
     }
 
     /** Returns whether the rest of the lease can be handled. */

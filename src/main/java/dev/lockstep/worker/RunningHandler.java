@@ -17,6 +17,14 @@ interface RunningHandler {
 
     Completer completer();
 
+    BackgroundAcks acks();
+
+    /** Whether it is a message-driven bean, which acks each message by itself. */
+    boolean isBean();
+
+    /** Whether its slots go on while the acks of short jobs are under way. */
+    boolean acksInBackground();
+
     PrefetchBuffer buffer();
 
     LateOutcomes<Disposition> lateFailures();

@@ -1,9 +1,9 @@
 package dev.lockstep.worker;
 
 import dev.lockstep.hold.HandlerQueue;
+import dev.lockstep.internal.AckWindow;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -14,13 +14,18 @@ final class Slot {
     /** A slot that waits for its turn is {@code RUNNING}, without a thread. */
     enum State { IDLE, WAITING, RUNNING }
 
+    /** Handles the messages of a slot. */
+    interface Mode {
+        /** @param watch gets the deadline of each call */
+        void handle(Assignment taken, AckWindow window, Consumer<Deadline> watch);
+    }
+
     /**
      * What the slots of one handler have in common.
      *
-     * @param mode handles messages, and reports the deadline of each call
      * @param resting the state of a slot without work
      */
-    record Shared(HandlerQueue queue, MessageDispatcher dispatcher, BiConsumer<Assignment, Consumer<Deadline>> mode, LeaseReleases releases,
+    record Shared(HandlerQueue queue, MessageDispatcher dispatcher, Mode mode, LeaseReleases releases,
                   SlotTurns.Bean turns, WorkerThreads threads, OverdueThreads overdue, State resting, Consumer<Throwable> failures) {
     }
 
@@ -32,6 +37,7 @@ final class Slot {
     private final AtomicReference<State> state = new AtomicReference<>(State.IDLE);
     /** Of the latest call, until its thread returns: it refers to the messages, which may be large. */
     private final AtomicReference<@Nullable Deadline> deadline = new AtomicReference<>();
+    private final AtomicReference<@Nullable Assignment> assignment = new AtomicReference<>();
     private volatile Runnable endWait = () -> { };
     private volatile SlotTurns.Turn turn;
 
@@ -118,6 +124,12 @@ final class Slot {
         return worker.isStarted() && latest != null && latest.blocksItsSlot();
     }
 
+    /** Releases the messages of an ordered partition that wait behind a long job. */
+    void checkRun() {
+        Optional.ofNullable(assignment.get()).flatMap(Assignment::cutShort)
+            .ifPresent(running -> shared.threads().execute(() -> shared.releases().releaseBehind(running)));
+    }
+
     void checkDeadline() {
         Deadline latest = deadline.get();
         if (latest != null && latest.isDue()) {
@@ -153,6 +165,10 @@ final class Slot {
             while (!yields && watch.takenOver().isEmpty() && mayTake() && handleNext(watch)) {
                 yields = !own.mayGoOn();
             }
+            if (watch.takenOver().isEmpty()) {
+                // the next thread has another window
+                watch.window.awaitEmpty();
+            }
             waits = shared.resting() == State.WAITING && mayTake();
         } catch (RuntimeException | Error e) {
             shared.failures().accept(e);
@@ -176,12 +192,22 @@ final class Slot {
     private boolean handleNext(Watch watch) {
         watch.forgetCall();
         Optional<Assignment> taken = shared.dispatcher().next();
-        taken.ifPresent(messages -> shared.mode().accept(messages, watch));
+        taken.ifPresent(messages -> handle(messages, watch));
         return taken.isPresent();
+    }
+
+    private void handle(Assignment taken, Watch watch) {
+        assignment.set(taken);
+        try {
+            shared.mode().handle(taken, watch.window, watch);
+        } finally {
+            assignment.compareAndSet(taken, null);
+        }
     }
 
     /** Follows the calls of one thread. After a takeover, the slot goes on with another thread. */
     private final class Watch implements Consumer<Deadline> {
+        private final AckWindow window = new AckWindow();
         private Optional<Deadline> latest = Optional.empty();
 
         @Override

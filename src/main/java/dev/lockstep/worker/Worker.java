@@ -3,6 +3,7 @@ package dev.lockstep.worker;
 import dev.lockstep.hold.HandlerQueue;
 import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.hold.RetryBarrier;
+import dev.lockstep.internal.AckWindow;
 import dev.lockstep.internal.CallState;
 import dev.lockstep.internal.HotPartitionDetector;
 import dev.lockstep.internal.LateOutcomes;
@@ -45,6 +46,7 @@ final class Worker implements RunningHandler {
     private final boolean isSequential;
     private final boolean sharesPool;
     private final Completer completer;
+    private final BackgroundAcks acks;
     private final Slot.Shared ofSlots;
     private final List<Slot> slots = new CopyOnWriteArrayList<>();
     private final HandlerActivity activity = new HandlerActivity();
@@ -66,6 +68,7 @@ final class Worker implements RunningHandler {
         this.undeployment = new UndeploymentDetector(
             () -> WildFlyApplication.isIncomplete(handler.type()) || PayaraApplication.isStopping(handler.type()), System::nanoTime);
         this.completer = new Completer(services.threads()::execute, () -> plan().concurrency(), e -> FAILURES.add(plan.name(), e));
+        this.acks = new BackgroundAcks(services.threads()::execute, services.regular()::confirm, e -> FAILURES.add(plan.name(), e));
         this.buffer = new PrefetchBuffer(services.sources().renewals());
         RetryBarrier barrier = new RetryBarrier(queue);
         this.releases = new LeaseReleases(this, barrier, services.sources());
@@ -89,11 +92,11 @@ final class Worker implements RunningHandler {
         }
     }
 
-    private void handle(Assignment taken, Consumer<Deadline> watch) {
+    private void handle(Assignment taken, AckWindow window, Consumer<Deadline> watch) {
         if (plan.isTransactional()) {
             services.transactional().handle(this, releases, taken, watch);
         } else {
-            services.regular().handle(this, releases, taken, watch);
+            services.regular().handle(this, releases, taken, window, watch);
         }
     }
 
@@ -121,6 +124,21 @@ final class Worker implements RunningHandler {
     @Override
     public Completer completer() {
         return completer;
+    }
+
+    @Override
+    public BackgroundAcks acks() {
+        return acks;
+    }
+
+    @Override
+    public boolean isBean() {
+        return isSequential;
+    }
+
+    @Override
+    public boolean acksInBackground() {
+        return !plan.isTransactional() && plan.leasesAhead() && !isSequential && queue.sharesAcks();
     }
 
     @Override
@@ -193,6 +211,7 @@ final class Worker implements RunningHandler {
      */
     void resume() {
         slots.forEach(Slot::checkDeadline);
+        slots.forEach(Slot::checkRun);
         overdue.noteBlocked(slots.stream().filter(Slot::isBlocked).count(), plan);
         activity.warnOfLongCalls(System.nanoTime(),
             (text, stack) -> LOG.log(System.Logger.Level.WARNING, LogText.of("Handler " + plan.name() + ", " + text), stack));
@@ -225,7 +244,7 @@ final class Worker implements RunningHandler {
     }
 
     boolean isIdle() {
-        return slots.stream().noneMatch(Slot::isBusy) && completer.isDone();
+        return slots.stream().noneMatch(Slot::isBusy) && completer.isDone() && acks.isDone();
     }
 
     /** Takes the messages away from calls that did not stop in time, and interrupts them. */

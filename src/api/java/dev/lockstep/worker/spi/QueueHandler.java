@@ -55,8 +55,9 @@ public @interface QueueHandler {
 
     /**
      * How many messages this handler may hold at once on each node: those that it processes, and in regular mode those that are leased
-     * with them and come next. From the concurrency to 100,000. 0 stands for the concurrency, except on a work queue: there a busy
-     * handler then leases ahead what it gets done in 50 ms. Transactional mode has {@link #messagesPerTransaction} instead.
+     * with them and come next. From the concurrency to 100,000. With 0, a busy handler prefetches from a work queue. It also
+     * prefetches jobs of less than 5 ms from a partition, and does not wait for the acks of such jobs.
+     * Transactional mode has {@link #messagesPerTransaction} instead.
      */
     int maxInFlight() default 0;
 
