@@ -317,7 +317,7 @@
       </properties>
       <dependencies>
         <!-- the peers of handlers -->
-        <dependency><groupId>com.github.kagkarlsson</groupId><artifactId>db-scheduler</artifactId><version>16.7.1</version><scope>test</scope></dependency>
+        <dependency><groupId>com.github.kagkarlsson</groupId><artifactId>db-scheduler</artifactId><version>16.12.0</version><scope>test</scope></dependency>
         <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>7.0.2</version><scope>test</scope></dependency>
         <dependency><groupId>org.apache.activemq</groupId><artifactId>artemis-jakarta-server</artifactId><version>${version.artemis}</version><scope>test</scope></dependency>
         <dependency><groupId>org.jboss.narayana.jta</groupId><artifactId>narayana-jta</artifactId><version>7.3.4.Final</version><scope>test</scope></dependency>

@@ -1,12 +1,17 @@
 package dev.lockstep.bench;
 
+import dev.lockstep.bench.jobs.JobHandlers;
+import dev.lockstep.client.LockstepClient;
+import dev.lockstep.spring.Application;
 import dev.lockstep.testing.FreePorts;
 import dev.lockstep.testing.InstalledPostgres;
+import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.ServerProcess;
 import dev.lockstep.testing.TestDatabase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -29,6 +34,8 @@ record Bench(BenchOptions options, int httpPort, TestDatabase postgres, long ser
     /** The queue that scenarios read. Each one uses its own groups, so the queue never has to be filled again. */
     static final String SOURCE = "source";
     static final int SOURCE_PARTITIONS = 100;
+    /** The default, and a connection for each slot of the handlers. */
+    static final String POOL_WITH_HANDLERS = "80";
     private static final int FILL = 500;
 
     /** Prepares a server to be measured, with a PostgreSQL of its own. An installed one runs until this JVM ends. */
@@ -40,6 +47,16 @@ record Bench(BenchOptions options, int httpPort, TestDatabase postgres, long ser
             "-c max_connections=150 -c max_prepared_transactions=32");
         Runtime.getRuntime().addShutdownHook(new Thread(postgres::close));
         return server.asInProduction().on(TestDatabase.at(postgres.port(), "none"));
+    }
+
+    /** The same for the server in the folder {@code target} of a checkout, with the handlers of jobs. */
+    static ServerProcess withHandlers(BenchOptions options, Path target, String name) {
+        return prepared(options, ServerProcess.builtIn(target, name)).with("LOCKSTEP_POOL_MAX", POOL_WITH_HANDLERS)
+                .running(LockstepArchive.fileWith(target.resolve("lockstep.war"), JobHandlers.class.getPackageName()));
+    }
+
+    static Path ownTarget() {
+        return Path.of(System.getProperty("test.war")).getParent();
     }
 
     /** Of a prepared server that has been started. */
@@ -57,6 +74,16 @@ record Bench(BenchOptions options, int httpPort, TestDatabase postgres, long ser
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    LockstepClient client() {
+        return new LockstepClient(URI.create("http://localhost:" + httpPort));
+    }
+
+    /** A Spring Boot application with a connection for each of its jobs. */
+    Application spring() {
+        return new Application("http://localhost:" + httpPort, postgres)
+                .with("spring.datasource.hikari.maximum-pool-size", Jobs.AT_ONCE + 2);
     }
 
     /** Opens a connection to its database. */

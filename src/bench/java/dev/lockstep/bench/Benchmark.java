@@ -3,8 +3,6 @@ package dev.lockstep.bench;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.lockstep.bench.Scenario.Needs;
-import dev.lockstep.bench.jobs.JobHandlers;
-import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.ServerProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,9 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the scenarios. {@code mvn verify} skips this class because of its name; the profile {@code bench} runs only this class. */
 class Benchmark {
-    private static final Path FOLDER = Path.of(System.getProperty("test.build.directory"), "bench");
-    /** The default, and a connection for each slot of the handlers. */
-    private static final String POOL_WITH_HANDLERS = "80";
+    static final Path FOLDER = Path.of(System.getProperty("test.build.directory"), "bench");
 
     private final BenchOptions options = BenchOptions.of(System::getProperty);
     private final String checkout = System.getProperty("bench.baseline", "");
@@ -38,18 +34,14 @@ class Benchmark {
             }
         }
         if (!byUnused.get(false).isEmpty()) {
-            try (ServerProcess server = startWithHandlers(Path.of(System.getProperty("test.war")).getParent(), "bench");
-                    ServerProcess baseline = checkout.isEmpty() ? null : startWithHandlers(Path.of(checkout, "target"), "bench-baseline")) {
+            try (ServerProcess server = Bench.withHandlers(options, Bench.ownTarget(), "bench").start();
+                    ServerProcess baseline = checkout.isEmpty() ? null
+                        : Bench.withHandlers(options, Path.of(checkout, "target"), "bench-baseline").start()) {
                 measure(head, byUnused.get(false), Bench.of(options, server), baseline == null ? null : Bench.of(options, baseline));
             }
         }
         System.out.println(head + System.lineSeparator() + Report.table(results));
         assertEquals(List.of(), failed, "scenarios that failed");
-    }
-
-    private ServerProcess startWithHandlers(Path target, String name) {
-        return Bench.prepared(options, ServerProcess.builtIn(target, name)).with("LOCKSTEP_POOL_MAX", POOL_WITH_HANDLERS)
-                .running(LockstepArchive.fileWith(target.resolve("lockstep.war"), JobHandlers.class.getPackageName())).start();
     }
 
     private void measure(String head, List<Scenario> scenarios, Bench bench, Bench baseline) throws Exception {

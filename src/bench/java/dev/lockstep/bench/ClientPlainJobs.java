@@ -4,7 +4,6 @@ import dev.lockstep.client.LockstepClient;
 import dev.lockstep.client.Subscription;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
-import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
@@ -12,7 +11,7 @@ import java.util.function.IntConsumer;
 import java.util.logging.Logger;
 import org.jspecify.annotations.NullMarked;
 
-/** Plain jobs for the client's {@code consume}. */
+/** Plain jobs for the client's {@code consume}, with the defaults for acks and prefetching. */
 @NullMarked
 class ClientPlainJobs implements PlainJobs {
     private static final String GROUP = "plain";
@@ -26,18 +25,13 @@ class ClientPlainJobs implements PlainJobs {
     private final Bench bench;
     private final String queue = "plain-" + UUID.randomUUID();
     private final boolean isOrdered;
-    private final boolean isBatched;
     private final LockstepClient client;
 
-    /**
-     * @param isOrdered whether the queue is one ordered partition or a work queue
-     * @param isBatched whether the consumer sets {@code batchAcks} and {@code messagesPerAck}
-     */
-    ClientPlainJobs(Bench bench, boolean isOrdered, boolean isBatched) {
+    /** The queue is one ordered partition, or a work queue. */
+    ClientPlainJobs(Bench bench, boolean isOrdered) {
         this.bench = bench;
         this.isOrdered = isOrdered;
-        this.isBatched = isBatched;
-        this.client = LockstepClient.builder(URI.create("http://localhost:" + bench.httpPort())).build();
+        this.client = bench.client();
         client.configure(queue, Map.of("ordered", isOrdered, "retryLimit", 1000));
         // neither side logs a failed job
         LOG.setFilter(entry -> !entry.getMessage().startsWith("The handler of queue"));
@@ -56,12 +50,7 @@ class ClientPlainJobs implements PlainJobs {
 
     @Override
     public AutoCloseable start(IntConsumer job) {
-        Subscription subscription = Subscription.to(queue, GROUP).concurrency(Jobs.AT_ONCE).backoff(RETRY, RETRY)
-            .batchAcks(isBatched);
-        // only where it has an effect, so that work queues also run with libraries that lack it
-        if (isBatched && isOrdered) {
-            subscription = subscription.messagesPerAck(PlainScenario.MESSAGES_PER_ACK);
-        }
+        Subscription subscription = Subscription.to(queue, GROUP).concurrency(isOrdered ? 1 : Jobs.AT_ONCE).backoff(RETRY, RETRY);
         return client.consume(subscription, (message, delivery) -> {
             job.accept(message.as(Job.class).number());
             return null;

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.lockstep.testing.TestDatabase;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -14,9 +16,13 @@ final class ConsumerJvm implements AutoCloseable {
     private static final String DONE = "Turn done: ";
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    enum Work { WORK_QUEUE, ONE_PARTITION, SOME_LONG_JOBS }
+    enum Work { WORK_QUEUE, ONE_PARTITION, SOME_LONG_JOBS, JOBS_OF_20_MS, TRANSACTIONAL_LISTENER, TRANSACTIONAL_HANDLER }
 
     record Turn(long jobs, double seconds, Usage usage) {
+    }
+
+    private interface Turns {
+        Totals take(Duration length) throws Exception;
     }
 
     private final Process process;
@@ -53,16 +59,32 @@ final class ConsumerJvm implements AutoCloseable {
         });
         Bench bench = new Bench(BenchOptions.of(System::getProperty), Integer.parseInt(arguments[1]),
             TestDatabase.at(Integer.parseInt(arguments[2]), arguments[3]), Long.parseLong(arguments[4]), Long.parseLong(arguments[5]));
-        PlainJobs.Side side = switch (Work.valueOf(arguments[0])) {
-            case WORK_QUEUE -> PlainScenario.CLIENT;
-            case ONE_PARTITION -> PlainScenario.PARTITION;
-            case SOME_LONG_JOBS -> SomeLongJobs.SIDE;
+        Turns turns = switch (Work.valueOf(arguments[0])) {
+            case WORK_QUEUE -> plain(bench, PlainScenario.CLIENT);
+            case ONE_PARTITION -> plain(bench, PlainScenario.PARTITION);
+            case SOME_LONG_JOBS -> plain(bench, LongJobs.SOME);
+            case JOBS_OF_20_MS -> plain(bench, LongJobs.ALL);
+            case TRANSACTIONAL_LISTENER -> transactional(bench, SpringJobs.single(bench, "jobs_spring"));
+            case TRANSACTIONAL_HANDLER -> transactional(bench, new HandlerJobs(bench, "jobs_single", 0));
         };
-        WarmUp.run(bench, arguments[0], length -> PlainScenario.turn(bench, side, length));
+        WarmUp.run(bench, arguments[0], turns::take);
         while (System.in.read() >= 0) {
-            Totals done = PlainScenario.turn(bench, side, bench.options().slice());
+            Totals done = turns.take(bench.options().slice());
             System.out.println(DONE + JSON.writeValueAsString(new Turn(done.items(), done.seconds(), done.usage())));
         }
         System.exit(0);
+    }
+
+    private static Turns plain(Bench bench, PlainJobs.Side side) {
+        return length -> PlainScenario.turn(bench, side, length);
+    }
+
+    private static Turns transactional(Bench bench, Jobs jobs) throws SQLException {
+        JobTurns turns = new JobTurns(bench, jobs);
+        return length -> {
+            Totals done = turns.turn(length);
+            turns.check();
+            return done;
+        };
     }
 }

@@ -26,11 +26,11 @@ class ConsumersBenchmark {
     void defaults() throws IOException {
         BenchOptions options = BenchOptions.of(System::getProperty);
         String classPath = classPathOfBaseline();
-        List<Work> kinds = options.scenarios().isEmpty() ? List.of(Work.WORK_QUEUE, Work.ONE_PARTITION, Work.SOME_LONG_JOBS)
+        List<Work> kinds = options.scenarios().isEmpty() ? List.of(Work.values())
             : options.scenarios().stream().map(Work::valueOf).toList();
         Path target = Path.of(System.getProperty("bench.baseline"), "target");
-        try (ServerProcess server = Bench.prepared(options, ServerProcess.named("bench-consumers")).start();
-                ServerProcess othersServer = Bench.prepared(options, ServerProcess.builtIn(target, "bench-baseline")).start()) {
+        try (ServerProcess server = Bench.withHandlers(options, Bench.ownTarget(), "bench-consumers").start();
+                ServerProcess othersServer = Bench.withHandlers(options, target, "bench-baseline").start()) {
             Bench bench = Bench.of(options, server);
             Bench baseline = Bench.of(options, othersServer);
             for (Work work : kinds) {

@@ -12,7 +12,8 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class PeerChart {
-    private static final List<String> PEERS = List.of(JobScenario.ARTEMIS, JobScenario.SCHEDULER, PlainScenario.ARTEMIS);
+    private static final List<String> PEERS = List.of(JobScenario.ARTEMIS, JobScenario.SCHEDULER, PlainScenario.ARTEMIS,
+        PlainScenario.ARTEMIS_100);
     private static final Map<String, String> LABELS = Map.of(
         "jobs-ordered", "Handler, 100 ordered partitions",
         "jobs-1", "Handler, work queue",
@@ -21,9 +22,8 @@ final class PeerChart {
         "jobs-spring-16", "Spring listener, lists of 16",
         "jobs-spring-jms", "Spring @JmsListener",
         "plain-client", "Plain, work queue",
-        "plain-client-batched", "Plain, with batchAcks",
         "plain-partition", "Plain, one partition",
-        "plain-partition-batched", "Plain, 100 messages per ack");
+        "plain-partition-100", "Plain, one partition");
     private static final int FIRST_ROW = 92;
     private static final int ROW_HEIGHT = 28;
     private static final int BAR_START = 280;

@@ -13,9 +13,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record PlainScenario(String name, Side product, String against, Callable<Side> peer) implements Scenario {
     static final String ARTEMIS = "Artemis, one consumer";
-    static final int MESSAGES_PER_ACK = 100;
-    static final Side CLIENT = client(false, false);
-    static final Side PARTITION = client(true, false);
+    static final String ARTEMIS_100 = "Artemis, 100 per ack";
+    static final Side CLIENT = bench -> new ClientPlainJobs(bench, false);
+    static final Side PARTITION = bench -> new ClientPlainJobs(bench, true);
     /** Only the profile {@code bench} has the peers' libraries, and compiles their classes. */
     static final Side SCHEDULER = bench -> (PlainJobs) Class.forName(Jobs.class.getPackageName() + ".SchedulerPlainJobs")
         .getDeclaredConstructor(Bench.class).newInstance(bench);
@@ -27,18 +27,13 @@ record PlainScenario(String name, Side product, String against, Callable<Side> p
 
     static List<PlainScenario> all() {
         return List.of(new PlainScenario("plain-client", CLIENT, JobScenario.SCHEDULER, () -> SCHEDULER),
-            new PlainScenario("plain-client-batched", client(false, true), JobScenario.SCHEDULER, () -> SCHEDULER),
             new PlainScenario("plain-partition", PARTITION, ARTEMIS, () -> artemis(1)),
-            new PlainScenario("plain-partition-batched", client(true, true), ARTEMIS, () -> artemis(MESSAGES_PER_ACK)));
+            new PlainScenario("plain-partition-100", PARTITION, ARTEMIS_100, () -> artemis(100)));
     }
 
     private static Side artemis(int messagesPerAck) throws ReflectiveOperationException {
         return (Side) Class.forName(Jobs.class.getPackageName() + ".ArtemisInOrder").getDeclaredConstructor(int.class)
             .newInstance(messagesPerAck);
-    }
-
-    private static Side client(boolean isOrdered, boolean isBatched) {
-        return bench -> new ClientPlainJobs(bench, isOrdered, isBatched);
     }
 
     @Override

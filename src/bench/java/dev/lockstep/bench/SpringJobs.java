@@ -51,8 +51,7 @@ final class SpringJobs extends HandlerJobs {
 
     private SpringJobs(Bench bench, String queue, Function<Application, ConfigurableApplicationContext> start) {
         super(bench, queue, 0);
-        application = start.apply(new Application("http://localhost:" + bench.httpPort(), bench.postgres()).with("jobs", queue)
-            .with("spring.datasource.hikari.maximum-pool-size", AT_ONCE + 2));
+        application = start.apply(bench.spring().with("jobs", queue));
     }
 
     static SpringJobs single(Bench bench, String queue) {
