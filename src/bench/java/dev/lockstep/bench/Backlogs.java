@@ -55,9 +55,7 @@ final class Backlogs implements Way.Turns {
         add(payload, jobs);
         try (CountWatch begun = new CountWatch(bench, BEGUN, queue); CountWatch completed = new CountWatch(bench, COMPLETED, queue)) {
             pause.start();
-            long resumed = System.nanoTime();
             begun.await(found -> found > added - jobs);
-            System.out.println("DBG " + queue + " " + payload.length() + " wake " + (System.nanoTime() - resumed) / 1000000);
             Totals done = completed.await(added, jobs, System.nanoTime());
             pause.stop();
             rates.put(payload.length(), jobs / Math.max(done.seconds(), SHORTEST_SECONDS));
