@@ -37,7 +37,7 @@ export const path = (start, parameters = {}) => {
 export const encode = name => name === '.' || name === '..' ? `$${name}` : encodeURIComponent(name)
 const hasDots = where => /\/\$\.\.?([/?]|$)/.test(where)
 
-/** @param fileType the media type of an answer that is returned as a Blob */
+/** @param fileType the media type of an answer that is returned as a Blob, with the headers of the response */
 export async function call(method, where, body, signal, fileType) {
   let response, text
   try {
@@ -48,7 +48,7 @@ export async function call(method, where, body, signal, fileType) {
         ...(body && { 'Content-Type': 'application/json' }), ...(token.get() && { Authorization: `Bearer ${token.get()}` }) },
       body: body && stringify(body)
     })
-    if (fileType && response.ok) return await response.blob()
+    if (fileType && response.ok) return Object.assign(await response.blob(), { headers: response.headers })
     text = await response.text()
   } catch (e) {
     if (e.name === 'AbortError') throw e

@@ -42,7 +42,7 @@ const VERBS = [
  */
 export function open(me, commands) {
   openDialog(() => {
-    state = { me, commands, text: '', found: null, acts: [], error: null, loading: null, at: 0 }
+    state = { me, commands, text: '', found: null, acts: [], offers: [], error: null, loading: null, at: 0 }
     dialog.classList.add('palette')
     draw()
   }, () => state.loading?.abort())
@@ -55,6 +55,8 @@ async function elsewhere(text, signal) {
   return names.map(name => ({ icon: 'search', name: html`Search the messages of ${named(name)}`, about: 'payloads', link: to(['queues', name], { tab: 'messages', text }) }))
 }
 
+const amongDeadLetters = text => ({ icon: 'dead', name: 'Search the dead letters', about: 'payloads and headers', link: to(['dead-letters'], { payloadContains: text }) })
+
 const may = verb => state.me !== null && verb.may(state.me)
 
 async function type(text) {
@@ -65,7 +67,7 @@ async function type(text) {
   const [word, ...rest] = asked.split(/\s+/)
   const verb = VERBS.find(one => one.word === word.toLowerCase() && may(one))
   // Enter must not choose what an earlier text has found
-  Object.assign(state, { text, at: 0, verb, found: null, acts: [], isUnknown: false, waits: Boolean(asked) })
+  Object.assign(state, { text, at: 0, verb, found: null, acts: [], offers: [], isUnknown: false, waits: Boolean(asked) })
   draw()
   await new Promise(done => setTimeout(done, DELAY))
   if (signal.aborted) return
@@ -73,7 +75,7 @@ async function type(text) {
     const [found, acts] = await Promise.all([asked && !(verb && rest.length) ? call('GET', path('api/v1/search', { q: asked }), undefined, signal) : null, verb ? verb.find(rest.join(' '), signal) : []])
     Object.assign(state, { found, acts, error: null })
     state.isUnknown = Boolean(asked) && !(verb && rest.length) && !results().length
-    if (state.isUnknown && state.me?.mayReadPayloads) state.acts = await elsewhere(asked, signal)
+    if (found && state.me?.mayReadPayloads) state.offers = [amongDeadLetters(asked), ...state.isUnknown ? await elsewhere(asked, signal) : []]
     state.waits = false
   } catch (e) {
     if (e.name === 'AbortError') return
@@ -100,7 +102,7 @@ function results() {
     ...keys.map(one => ({ icon: 'keys', name: one.key, about: `key in ${one.namespace}`, link: to(['keys', one.namespace], { key: one.key }) })),
     ...pages, ...verbs.filter(one => !one.last),
     ...[...state.me?.mayOperate ? [{ icon: 'schedules', name: 'New schedule…', run: create }] : [], ...state.commands].filter(one => has(one.name)).map(one => ({ about: 'command', ...one })),
-    ...verbs.filter(one => one.last)
+    ...verbs.filter(one => one.last), ...state.offers
   ]
 }
 

@@ -23,7 +23,10 @@ public class CallFailedException extends RuntimeException {
         return status;
     }
 
-    /** The server's code, such as {@code bad_request}; otherwise {@code unreachable}, {@code interrupted} or {@code http_<status>}. */
+    /**
+     * The server's code, such as {@code bad_request}; otherwise {@code unreachable}, {@code interrupted}, {@code unsupported} or
+     * {@code http_<status>}.
+     */
     public String code() {
         return code;
     }

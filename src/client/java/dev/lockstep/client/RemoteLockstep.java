@@ -9,6 +9,7 @@ import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepResult;
 import dev.lockstep.step.Timer;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -188,6 +189,34 @@ public interface RemoteLockstep extends Lockstep {
 
     /** Deletes a dead letter, if it exists. */
     void deleteDeadLetter(UUID deadLetter);
+
+    /**
+     * Searches the next dead letters, the newest first. A call reads at most 10,000 and returns at most 1000, so go on until there is no
+     * next page. Like all calls with a filter, it fails on a node before 2.0.0, and if the token may not read payloads.
+     *
+     * @param after {@link DeadLetterPage#next} of the page before; null for the first
+     */
+    default DeadLetterPage searchDeadLetters(DeadLetterFilter filter, int limit, @Nullable String after) {
+        throw new UnsupportedOperationException("searchDeadLetters");
+    }
+
+    /** Writes all dead letters that match as JSON Lines, the newest first. If it throws, the output is incomplete. */
+    default DeadLetterTally exportDeadLetters(DeadLetterFilter filter, Appendable out) throws IOException {
+        throw new UnsupportedOperationException("exportDeadLetters");
+    }
+
+    /**
+     * {@linkplain #replay Replays} all dead letters that match and exist when the call begins. The call is not retried. If it fails, some
+     * may have been replayed; repeat it for the others.
+     */
+    default DeadLetterTally replayDeadLetters(DeadLetterFilter filter) {
+        throw new UnsupportedOperationException("replayDeadLetters");
+    }
+
+    /** Deletes all dead letters that match, in the way of {@link #replayDeadLetters}. */
+    default DeadLetterTally deleteDeadLetters(DeadLetterFilter filter) {
+        throw new UnsupportedOperationException("deleteDeadLetters");
+    }
 
     /**
      * A page of the delayed messages of a queue. A page has at most 1000 entries, and fewer if their payloads are large.

@@ -25,6 +25,10 @@ record RemoteMessages(RepeatableCalls calls) {
         change("delete", deadLetter, JsonNodeFactory.instance.objectNode());
     }
 
+    RemoteSearches searches() {
+        return new RemoteSearches(calls);
+    }
+
     DelayedMessages delayed(String queue, int limit, @Nullable String after) {
         return DelayedMessages.of(
             calls.get(delayedPath(queue) + "?limit=" + limit + (after == null ? "" : "&after=" + Calls.encoded(after))));

@@ -21,7 +21,9 @@ import jakarta.ws.rs.core.StreamingOutput;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -42,16 +44,23 @@ public class DeadLetterExport {
     @Inject
     private Transactions transactions;
 
+    @Inject
+    private DeadLetterSearch search;
+
+    /** Some dead letters, and how to read those behind them. */
+    private record Part(List<Sized> letters, Optional<Supplier<Part>> next) {
+    }
+
     /** Reads the first page at once, while a failure can still have a status. A later one becomes the last line. */
-    StreamingOutput of(UUID tenant, Filter filter) {
-        List<Sized> first = page(tenant, filter);
+    StreamingOutput of(UUID tenant, Filter filter, Optional<ContentFilter> content) {
+        Part first = content.map(sought -> found(tenant, filter, sought, null)).orElseGet(() -> page(tenant, filter));
         return out -> {
             try {
-                List<Sized> page = first;
-                write(out, tenant, page);
-                while (page.size() == PAGE) {
-                    page = page(tenant, filter.behind(page.get(PAGE - 1).place()));
-                    write(out, tenant, page);
+                Part part = first;
+                write(out, tenant, part.letters());
+                while (part.next().isPresent()) {
+                    part = part.next().get().get();
+                    write(out, tenant, part.letters());
                 }
             } catch (Refusal refusal) {
                 writeError(out, refusal.code(), refusal.getMessage());
@@ -63,8 +72,15 @@ public class DeadLetterExport {
         };
     }
 
-    private List<Sized> page(UUID tenant, Filter filter) {
-        return transactions.call(() -> deadLetters.oldest(tenant, filter, PAGE));
+    private Part page(UUID tenant, Filter filter) {
+        List<Sized> page = transactions.call(() -> deadLetters.oldest(tenant, filter, PAGE));
+        return new Part(page, page.size() < PAGE ? Optional.empty()
+            : Optional.of(() -> page(tenant, filter.behind(page.get(PAGE - 1).place()))));
+    }
+
+    private Part found(UUID tenant, Filter filter, ContentFilter content, @Nullable String after) {
+        DeadLetterSearch.Found found = search.oldest(tenant, filter, content, DeadLetterSearch.MAX_LETTERS, after);
+        return new Part(found.matches(), found.next().map(next -> () -> found(tenant, filter, content, next)));
     }
 
     private void write(OutputStream out, UUID tenant, List<Sized> page) throws IOException {

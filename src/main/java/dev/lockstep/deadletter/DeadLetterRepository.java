@@ -49,9 +49,13 @@ public class DeadLetterRepository extends PipelineRepository {
         left join lockstep.partition p on p.id = d.partition_id
         where q.tenant = ?""";
 
+    /** An index has the order of failures for a queue only if its id is known before any join. */
+    private static final String OF_QUEUE = "d.queue_id = (select id from lockstep.queue where name = ? and tenant = ?)";
+
     private static final String COUNT = "select count(*) as total\n" + ASKED;
 
-    private static final String BYTES = PayloadRows.MESSAGE + " + octet_length(transaction_id) + octet_length(error)";
+    static final String BYTES =
+        PayloadRows.MESSAGE + " + octet_length(transaction_id) + octet_length(error) + coalesce(octet_length(detail), 0)";
 
     /** A page ends early when its payloads have more bytes than the last parameter; the dead letter that crosses the limit is included. */
     private static final String PAGE = """
@@ -60,7 +64,7 @@ public class DeadLetterRepository extends PipelineRepository {
               from (
                   select d.id, q.name as queue, p.name as partition, d.partition_id, d.message_created_at, d.consumer_group,
                          d.message_offset, d.message_id, d.transaction_id, d.payload, d.headers, d.error, d.skip_reason, d.retry_count,
-                         d.failed_at, d.priority, d.encrypted, d.partition_name, q.tenant
+                         d.detail, d.failed_at, d.priority, d.encrypted, d.partition_name, q.tenant
         """ + ASKED + """
             %s
                   order by d.failed_at desc, d.id desc
@@ -71,7 +75,7 @@ public class DeadLetterRepository extends PipelineRepository {
     private static final String BY_IDS = """
         select d.id, q.name as queue, p.name as partition, d.partition_id, d.message_created_at, d.consumer_group, d.message_offset,
             d.message_id, d.transaction_id, d.trace_id, d.producer_sub, d.payload, d.headers, d.error, d.skip_reason, d.retry_count,
-            d.failed_at, d.priority, d.replay_of, d.encrypted, d.partition_name, q.tenant, q.encryption_enabled
+            d.detail, d.failed_at, d.priority, d.replay_of, d.encrypted, d.partition_name, q.tenant, q.encryption_enabled
         from unnest(?) with ordinality as a (id, place)
         cross join lateral (select * from lockstep.dead_letter where id = a.id offset 0) d
         cross join lateral (select name, tenant, encryption_enabled from lockstep.queue where id = d.queue_id offset 0) q
@@ -139,7 +143,7 @@ public class DeadLetterRepository extends PipelineRepository {
     record Filter(String queue, String group, String partition, String reason, String errorContains, Instant from, Instant to,
                   List<UUID> ids, Place after) {
         Filter {
-            ErrorText.check(errorContains);
+            SoughtText.check("errorContains", errorContains);
         }
 
         Filter(String queue, String group, String partition, String reason, String errorContains, Instant from, Instant to) {
@@ -154,13 +158,27 @@ public class DeadLetterRepository extends PipelineRepository {
             return new Filter(queue, group, partition, reason, errorContains, from, to, ids, place);
         }
 
-        /** For reading in the order of failures. An index has that order for a queue only if its id is known before any join. */
+        Filter before(Instant end) {
+            return new Filter(queue, group, partition, reason, errorContains, from, to != null && to.isBefore(end) ? to : end, ids, after);
+        }
+
+        /** For reading in the order of failures. */
         Conditions conditionsInOrder(UUID tenant) {
-            return conditions().and("d.queue_id = (select id from lockstep.queue where name = ? and tenant = ?)", queue, tenant);
+            return conditions().and(OF_QUEUE, queue, tenant);
+        }
+
+        /** Only the conditions that an index serves. */
+        Conditions range(UUID tenant) {
+            return idsAndTimes().and(OF_QUEUE, queue, tenant);
+        }
+
+        private Conditions idsAndTimes() {
+            return new Conditions().and("d.id = any (?)", ids == null ? null : SqlArray.uuids(ids, id -> id))
+                .and("d.failed_at >= ?", from).and("d.failed_at < ?", to);
         }
 
         Conditions conditions() {
-            Conditions conditions = new Conditions().and("d.id = any (?)", ids == null ? null : SqlArray.uuids(ids, id -> id));
+            Conditions conditions = idsAndTimes();
             if (after != null) {
                 conditions.and("(d.failed_at, d.id) > (?, ?)", after.failedAt(), after.id());
             }
@@ -168,12 +186,21 @@ public class DeadLetterRepository extends PipelineRepository {
                 ReasonCode.filter(conditions, reason);
             }
             return conditions.and("q.name = ?", queue).and("d.consumer_group = ?", group).and("p.name = ?", partition)
-                .and("d.failed_at >= ?", from).and("d.failed_at < ?", to).and(CONTAINS, errorContains, errorContains, errorContains);
+                .and(CONTAINS, errorContains, errorContains, errorContains);
         }
     }
 
     /** A dead letter before its message is read. */
     record Sized(Place place, String group, long bytes) {
+        static Sized of(ResultSet row) throws SQLException {
+            return new Sized(new Place(Columns.instant(row, "failed_at"), Columns.uuid(row, "id")), row.getString("consumer_group"),
+                row.getLong("bytes"));
+        }
+
+        static List<UUID> ids(List<Sized> all) {
+            return all.stream().map(one -> one.place().id()).toList();
+        }
+
         /** The ids, in parts that are small enough to be read at once. A large dead letter is a part by itself. */
         static List<List<UUID>> parts(List<Sized> all) {
             List<List<UUID>> parts = new ArrayList<>();
@@ -197,7 +224,11 @@ public class DeadLetterRepository extends PipelineRepository {
             int end = text.indexOf('/');
             Optional<Instant> at = end < 0 ? Optional.empty() : WireTime.parse(text.substring(0, end));
             return at.flatMap(instant -> Parameters.uuid(text.substring(end + 1)).map(id -> new Place(instant, id)))
-                .orElseThrow(() -> new Refusal(ErrorCode.BAD_REQUEST, "after must be the next of an earlier response"));
+                .orElseThrow(Place::refusal);
+        }
+
+        static Refusal refusal() {
+            return new Refusal(ErrorCode.BAD_REQUEST, "after must be the next of an earlier response");
         }
 
         String text() {
@@ -229,7 +260,7 @@ public class DeadLetterRepository extends PipelineRepository {
         PayloadRows<DeadLetterView> views = new PayloadRows<>(pipeline, PAGE.formatted(asked.sql()), BYTES, this::view,
             asked.between(List.of(tenant), page.limit(), page.offset(), Page.PAYLOAD_BYTES));
         run(pipeline);
-        return new DeadLetterList(views.read(this), total.first().orElse(0L), page);
+        return new DeadLetterList(views.read(this), total.first().orElse(0L), page, null, null);
     }
 
     /** Empty if no key opens it. The envelope of a timer that was not decrypted when it failed may hold any bytes. */
@@ -249,7 +280,7 @@ public class DeadLetterRepository extends PipelineRepository {
         return new DeadLetterView(Columns.uuid(row, "id"), row.getString("queue"), row.getString("partition"),
             row.getString("partition_id"), WireTime.micros(Columns.instant(row, "message_created_at")), row.getString("consumer_group"),
             row.getLong("message_offset"), Columns.uuid(row, "message_id"), row.getString("transaction_id"), payload,
-            row.getString("error"), row.getString("skip_reason"), row.getLong("retry_count"),
+            row.getString("error"), row.getString("detail"), row.getString("skip_reason"), row.getLong("retry_count"),
             WireTime.micros(Columns.instant(row, "failed_at")), row.getString("headers"), row.getObject("priority", Integer.class));
     }
 
@@ -328,9 +359,7 @@ public class DeadLetterRepository extends PipelineRepository {
     List<Sized> oldest(UUID tenant, Filter filter, int limit) {
         Conditions asked = filter.conditionsInOrder(tenant);
         return select("select d.failed_at, d.id, d.consumer_group, " + BYTES + " as bytes\n" + ASKED + asked.sql()
-                + " order by d.failed_at, d.id limit ?",
-            row -> new Sized(new Place(Columns.instant(row, "failed_at"), Columns.uuid(row, "id")), row.getString("consumer_group"),
-                row.getLong("bytes")), asked.between(List.of(tenant), limit)).list();
+                + " order by d.failed_at, d.id limit ?", Sized::of, asked.between(List.of(tenant), limit)).list();
     }
 
     /** Those that still exist, in the order of the ids. */

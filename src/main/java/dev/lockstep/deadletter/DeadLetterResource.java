@@ -1,8 +1,11 @@
 package dev.lockstep.deadletter;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.lockstep.deadletter.DeadLetterBatches.Batch;
 import dev.lockstep.deadletter.DeadLetterRepository.Filter;
 import dev.lockstep.deadletter.DeadLetterViews.DeadLetterList;
+import dev.lockstep.deadletter.DeadLetterViews.Searched;
 import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
@@ -47,9 +50,13 @@ public class DeadLetterResource {
     private static final int SAMPLE = 10_000;
     /** Dead letters that one transaction deletes, so that each ends soon. */
     private static final int DELETED_AT_ONCE = 10_000;
+    /** Confirms that an export has applied {@code where} and {@code payloadContains}. */
+    private static final String FILTERED = "x-lockstep-filtered";
 
     @Inject
     private DeadLetterExport export;
+    @Inject
+    private DeadLetterSearch search;
 
     @Inject
     private DeadLetterRepository deadLetters;
@@ -66,8 +73,9 @@ public class DeadLetterResource {
     @Inject
     private DeadLetterRights rights;
 
-    /** @param consumerGroup null = of all groups */
-    public record Purged(boolean success, String queue, String consumerGroup, long deleted) {
+    /** @param consumerGroup null = of all groups; @param next where a search goes on */
+    public record Purged(boolean success, String queue, String consumerGroup, long deleted, @JsonUnwrapped Searched search,
+                         @JsonInclude(JsonInclude.Include.NON_NULL) String next) {
     }
 
     public record NotPurged(boolean success, String error, String code, String message) {
@@ -79,10 +87,14 @@ public class DeadLetterResource {
                                @QueryParam("partition") String partition, @QueryParam("reason") String reason,
                                @QueryParam("errorContains") String errorContains,
                                @QueryParam("from") String from, @QueryParam("to") String to, @QueryParam("limit") String limit,
-                               @QueryParam("offset") String offset) {
+                               @QueryParam("offset") String offset, @QueryParam("after") String after,
+                               @QueryParam("where") String where, @QueryParam("payloadContains") String payloadContains) {
+        Optional<ContentFilter> content = content(where, payloadContains, after);
         Filter filter = filter(queue, group, partition, reason, errorContains, from, to);
         Page page = Page.of(limit, offset, LIMIT, MAX_LIMIT);
-        return transactions.call(() -> deadLetters.list(caller.get().tenant(), filter, page));
+        UUID tenant = caller.get().tenant();
+        return content.map(sought -> search.list(tenant, filter, sought, page, Parameters.name(after)))
+            .orElseGet(() -> transactions.call(() -> deadLetters.list(tenant, filter, page)));
     }
 
     /** All dead letters of a filter, as JSON Lines. */
@@ -93,10 +105,13 @@ public class DeadLetterResource {
     public Response export(@QueryParam("queue") String queue, @QueryParam("consumerGroup") String group,
                            @QueryParam("partition") String partition, @QueryParam("reason") String reason,
                            @QueryParam("errorContains") String errorContains,
-                           @QueryParam("from") String from, @QueryParam("to") String to) {
+                           @QueryParam("from") String from, @QueryParam("to") String to,
+                           @QueryParam("where") String where, @QueryParam("payloadContains") String payloadContains) {
         caller.requirePayloads();
+        Optional<ContentFilter> content = ContentFilter.of(where, payloadContains);
         Filter filter = filter(queue, group, partition, reason, errorContains, from, to);
-        return Response.ok(export.of(caller.get().tenant(), filter), DeadLetterExport.MEDIA_TYPE)
+        return Response.ok(export.of(caller.get().tenant(), filter, content), DeadLetterExport.MEDIA_TYPE)
+            .header(FILTERED, content.isPresent())
             .header("Content-Disposition", "attachment; filename=\"dead-letters.jsonl\"").build();
     }
 
@@ -113,7 +128,7 @@ public class DeadLetterResource {
         return transactions.call(() -> deadLetters.reasons(caller.get().tenant(), filter, SAMPLE, reasons));
     }
 
-    /** Deletes the dead letters of a queue that the list has for the same filters, in as many transactions as it takes. */
+    /** Deletes the dead letters of a queue that the list has for the same filters, in as many transactions as it takes. A search ends with its page. */
     @DELETE
     @Audited
     @Destructive(narrowedBy = {"reason", "errorContains"})
@@ -122,17 +137,24 @@ public class DeadLetterResource {
     public Response purge(@QueryParam("queue") String queue, @QueryParam("consumerGroup") String group,
                           @QueryParam("partition") String partition, @QueryParam("reason") String reason,
                           @QueryParam("errorContains") String errorContains,
-                          @QueryParam("from") String from, @QueryParam("to") String to) {
+                          @QueryParam("from") String from, @QueryParam("to") String to, @QueryParam("after") String after,
+                          @QueryParam("where") String where, @QueryParam("payloadContains") String payloadContains) {
         // an unset variable of a script must not widen the purge. An empty consumerGroup is released with the meaning "all groups"
         if (Stream.of(partition, reason, from, to).anyMatch(""::equals)) {
             throw new Refusal(ErrorCode.BAD_REQUEST, "partition, reason, from and to must not be empty; leave out what you do not filter by");
         }
-        ErrorText.check(errorContains);
+        SoughtText.check("errorContains", errorContains);
+        Optional<ContentFilter> content = content(where, payloadContains, after);
         Filter filter = filter(queue, group, partition, reason, errorContains, from, to);
         if (filter.queue() == null) {
             return ErrorResponse.response(ErrorCode.BAD_REQUEST,
                 new NotPurged(false, "queue is required", ErrorCode.BAD_REQUEST.wireName(),
                     "a purge of dead letters names the queue exactly"));
+        }
+        if (content.isPresent()) {
+            Batch batch = batches.delete(caller.get(),
+                search.oldest(caller.get().tenant(), filter, content.get(), DELETED_AT_ONCE, Parameters.name(after)));
+            return Response.ok(new Purged(true, filter.queue(), filter.group(), batch.done(), batch.search(), batch.next())).build();
         }
         long deleted = 0;
         int last = DELETED_AT_ONCE;
@@ -140,7 +162,7 @@ public class DeadLetterResource {
             last = transactions.call(() -> deadLetters.deleteSome(caller.get().tenant(), filter, DELETED_AT_ONCE));
             deleted += last;
         }
-        return Response.ok(new Purged(true, filter.queue(), filter.group(), deleted)).build();
+        return Response.ok(new Purged(true, filter.queue(), filter.group(), deleted, null, null)).build();
     }
 
     /** Replays the oldest dead letters of a filter. */
@@ -176,6 +198,16 @@ public class DeadLetterResource {
         deadLetter.ifPresent(one -> rights.require(Right.OPERATE, List.of(one)));
         return deadLetter.isEmpty() ? ReplayResponses.gone()
             : replayResponses.of(body, target -> replays.replay(caller.get(), deadLetter.get(), target));
+    }
+
+    private Optional<ContentFilter> content(String where, String payloadContains, String after) {
+        Optional<ContentFilter> content = ContentFilter.of(where, payloadContains);
+        if (content.isPresent()) {
+            caller.requirePayloads();
+        } else if (after != null) {
+            throw new Refusal(ErrorCode.BAD_REQUEST, "after continues a search, so it needs where or payloadContains");
+        }
+        return content;
     }
 
     private static Filter filter(String queue, String group, String partition, String reason, String errorContains, String from,

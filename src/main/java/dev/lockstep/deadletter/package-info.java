@@ -1,5 +1,5 @@
 /**
- * Lists, replays, encrypts and purges dead letters.
+ * Lists, searches, replays, encrypts and purges dead letters.
  *
  * <p>A replay pushes the message and deletes its dead letter in one transaction. Dead letters are locked last, after partitions.
  */

@@ -46,7 +46,7 @@ record FieldCondition(String field, Operator operator, JsonNode operand, Purpose
     /** Why the condition cannot mean what it seems to say; empty if it can. */
     Optional<String> fault() {
         if (mixesTypes()) {
-            boolean mayBeProperty = purpose == Purpose.CANCELLATION && field.startsWith(HEADERS);
+            boolean mayBeProperty = purpose == Purpose.SEARCH && field.startsWith(HEADERS);
             return Optional.of("where: " + field + " is always a string, and no value of another type equals it or compares with it;"
                 + " put the value in quotes"
                 + (mayBeProperty ? ". For a JMS property, use " + PROPERTIES + field.substring(HEADERS.length()) : ""));

@@ -20,8 +20,9 @@ final class JmsProperties {
         if (!packed.isMissingNode()) {
             return unwrapped(packed);
         }
-        if (name.equals("JMSXGroupID") && !message.partition().equals(Push.DEFAULT_PARTITION)) {
-            return TextNode.valueOf(message.partition());
+        String partition = message.partition();
+        if (name.equals("JMSXGroupID") && partition != null && !partition.equals(Push.DEFAULT_PARTITION)) {
+            return TextNode.valueOf(partition);
         }
         String header = message.headers().get(name);
         return header != null && TypedJson.PLAIN.matcher(name).matches() ? TextNode.valueOf(header) : MissingNode.getInstance();

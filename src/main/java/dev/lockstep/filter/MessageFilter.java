@@ -10,9 +10,11 @@ public interface MessageFilter {
     /**
      * What a filter sees of a message.
      *
+     * @param partition null if a dead letter has outlived it
      * @param payload JSON text; null if the filter does not read it, or if it cannot be decrypted
      */
-    record Subject(String queue, String partition, String transactionId, Map<String, String> headers, @Nullable String payload) {
+    record Subject(String queue, @Nullable String partition, String transactionId, Map<String, String> headers,
+                   @Nullable String payload) {
     }
 
     boolean matches(Subject message);

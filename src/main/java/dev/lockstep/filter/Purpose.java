@@ -7,6 +7,6 @@ import org.jspecify.annotations.NullMarked;
 enum Purpose {
     /** Numbers are compared as doubles, because the stored filters of groups are rounded. */
     GROUP,
-    /** Numbers are compared exactly, and JMS properties can be read. */
-    CANCELLATION
+    /** Finds jobs to cancel, or dead letters. Numbers are compared exactly, and JMS properties can be read. */
+    SEARCH
 }

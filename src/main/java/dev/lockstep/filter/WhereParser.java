@@ -8,6 +8,7 @@ import dev.lockstep.platform.configuration.InputLimits;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.input.Warnings;
+import dev.lockstep.platform.json.JsonValue;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -33,9 +34,23 @@ public final class WhereParser {
 
     /** Reads the filter of a cancellation. A mistake could cancel the wrong jobs, so what a group is warned of is a refusal. */
     public static Where ofCancellation(String filter) {
-        Where where = withoutWarnings(filter.isBlank() ? "[]" : filter, Purpose.CANCELLATION);
+        return ofSearch(filter, "to remove all messages, purge the queue");
+    }
+
+    /** Reads a filter for dead letters, which is the same as that of a cancellation. */
+    public static Where ofDeadLetters(String filter) {
+        return ofSearch(filter, "leave out what you do not filter by");
+    }
+
+    /** The filter in a field of a body, which is a string or the list form itself. */
+    public static String text(JsonValue field) {
+        return field.is(JsonValue.Kind.STRING) ? field.string() : field.text();
+    }
+
+    private static Where ofSearch(String filter, String adviceIfEmpty) {
+        Where where = withoutWarnings(filter.isBlank() ? "[]" : filter, Purpose.SEARCH);
         if (where.conditions().isEmpty()) {
-            throw new Refusal(ErrorCode.BAD_WHERE, "where needs a condition; to remove all messages, purge the queue");
+            throw new Refusal(ErrorCode.BAD_WHERE, "where needs a condition; " + adviceIfEmpty);
         }
         return where;
     }
@@ -83,7 +98,7 @@ public final class WhereParser {
             "a condition is [field, op, value], or an object with these three keys");
         String field = parts.get(0).textValue();
         require(isField(field, purpose), "there is no field '" + Warnings.shown(field) + "'; use queue, partition, transactionId, "
-            + "headers.<name in lower case>, " + (purpose == Purpose.CANCELLATION ? "properties.<name>, " : "")
+            + "headers.<name in lower case>, " + (purpose == Purpose.SEARCH ? "properties.<name>, " : "")
             + "or data with a path of at most " + MAX_STEPS + " steps" + adviceOnProperty(field, purpose));
         Operator operator = Operator.of(parts.get(1).textValue())
             .orElseThrow(() -> WhereText.refusal("there is no operator '" + Warnings.shown(parts.get(1).textValue()) + "'"));
@@ -106,7 +121,7 @@ public final class WhereParser {
 
     private static boolean isField(String field, Purpose purpose) {
         if (field.startsWith(FieldCondition.PROPERTIES)) {
-            return purpose == Purpose.CANCELLATION && !field.equals(FieldCondition.PROPERTIES);
+            return purpose == Purpose.SEARCH && !field.equals(FieldCondition.PROPERTIES);
         }
         return field.startsWith(FieldCondition.HEADERS) ? MessageHeaders.isName(field.substring(FieldCondition.HEADERS.length()))
             : FIELD.matcher(field).matches();
@@ -114,7 +129,7 @@ public final class WhereParser {
 
     private static String adviceOnProperty(String field, Purpose purpose) {
         if (purpose == Purpose.GROUP) {
-            return field.startsWith(FieldCondition.PROPERTIES) ? ". Only cancelling reads JMS properties; a consumer needs a selector" : "";
+            return field.startsWith(FieldCondition.PROPERTIES) ? ". A group reads no JMS properties; a consumer needs a selector" : "";
         }
         return field.startsWith(FieldCondition.HEADERS)
             ? ". For a JMS property, use " + FieldCondition.PROPERTIES + Warnings.shown(field.substring(FieldCondition.HEADERS.length()))

@@ -37,13 +37,9 @@ record CancelJobsRequest(Where where, boolean dryRun, int limit, Optional<String
             "limit must be from 1 to " + MAX_LIMIT);
         Optional<JsonValue> after = Optional.ofNullable(body.fieldOrNull("after"));
         require(after.stream().allMatch(text -> text.is(Kind.STRING)), "after must be a string");
-        Where where = Optional.ofNullable(body.fieldOrNull("where")).map(CancelJobsRequest::where)
+        Where where = Optional.ofNullable(body.fieldOrNull("where")).map(WhereParser::text).map(WhereParser::ofCancellation)
             .orElseThrow(() -> new Refusal(ErrorCode.BAD_REQUEST, "where is required"));
         return new CancelJobsRequest(where, dryRun != null && dryRun.is(Kind.TRUE), limit == null ? MAX_LIMIT : (int) limit.asLong(),
             after.map(JsonValue::string));
-    }
-
-    private static Where where(JsonValue value) {
-        return WhereParser.ofCancellation(value.is(Kind.STRING) ? value.string() : value.text());
     }
 }

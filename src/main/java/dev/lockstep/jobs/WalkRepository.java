@@ -1,6 +1,6 @@
 package dev.lockstep.jobs;
 
-import dev.lockstep.filter.JmsBodies;
+import dev.lockstep.filter.Finding;
 import dev.lockstep.filter.MessageFilter;
 import dev.lockstep.group.Backlog;
 import dev.lockstep.group.SharedCursors;
@@ -225,14 +225,12 @@ public class WalkRepository extends PipelineRepository {
         String plain = stored == null || !row.getBoolean("encrypted") ? stored
             : cipher.decrypt(stored, new PayloadCipher.Place(search.tenant(), search.queue(), partition, id))
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8)).orElse(null);
-        String payload = plain == null ? null : JmsBodies.read(headers, plain).orElse(null);
         String transactionId = row.getString("transaction_id");
-        // without a payload, a filter takes its conditions on data for true
-        if (!search.filter().matches(new MessageFilter.Subject(search.queue(), partition, transactionId, headers, payload))) {
-            return new NotMatched();
-        }
-        return stored != null && payload == null ? new Unreadable()
-            : new Matched(new Match(row.getLong("partition_id"), transactionId, id), partition, row.getLong("message_offset"),
+        return switch (Finding.of(search.filter(), new MessageFilter.Subject(search.queue(), partition, transactionId, headers, plain))) {
+            case MATCH -> new Matched(new Match(row.getLong("partition_id"), transactionId, id), partition, row.getLong("message_offset"),
                 row.getBoolean("is_copy"));
+            case NO_MATCH -> new NotMatched();
+            case UNREADABLE -> new Unreadable();
+        };
     }
 }

@@ -86,7 +86,8 @@ interface AfterAnOutage {
         inspect("errors-of-a-reason");
         browser.press("Cancel");
 
-        browser.await("#error-contains").sendKeys("check constraint", Keys.ENTER);
+        browser.fill("letter-scope", "errorContains");
+        browser.await("#letter-text").sendKeys("check constraint", Keys.ENTER);
         browser.awaitText(".bar h2", "2 dead letters");
         inspect("error-contains");
         browser.press("Delete all…");
@@ -102,7 +103,8 @@ interface AfterAnOutage {
     default void obeysATextThatWasTypedWithoutEnter() {
         TestQueue queue = failedWith("no such customer", "the bank is down");
         browser().open("#/dead-letters?queue=" + queue.name());
-        browser().await("#error-contains").sendKeys("bank");
+        browser().fill("letter-scope", "errorContains");
+        browser().await("#letter-text").sendKeys("bank");
         browser().press("Delete all…");
         browser().awaitText(".counted", "now.");
         assertEquals("1 dead letter matches now.", text(".counted"));

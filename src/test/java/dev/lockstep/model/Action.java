@@ -256,10 +256,30 @@ enum Action {
         Letters.Seen letter = history.dice.among(history.letters);
         boolean moves = history.dice.percent(30);
         history.log("%s the dead letter %s", moves ? "move" : "delete", letter.place());
+        Map<String, Object> deletion = fields("queue", history.queue.name, "ids", List.of(letter.id()));
+        if (history.dice.percent(50)) {
+            deletion.putAll(search(history, history.model().letters.message(letter.place()).number()));
+        }
         ok(moves ? history.queue.post("dlq/" + letter.id() + "/replay", Map.of("queue", history.queue.parked))
-            : history.queue.post("dlq/delete", Map.of("queue", history.queue.name, "ids", List.of(letter.id()))));
+            : history.queue.post("dlq/delete", deletion));
         history.tell(model -> model.letters.remove(letter.place()));
         JobSender.statusOfFailed(history);
+    }
+
+    /** Looks for the dead letters of a message by its content, and returns the filter. */
+    private static Map<String, Object> search(History history, int number) {
+        long account = Message.FIRST_ACCOUNT + number;
+        Map<String, Object> filter = history.dice.among(List.of(fields("where", "data.account = " + account),
+            fields("where", "properties.accountId = " + account), fields("payloadContains", account + "")));
+        Map<String, Object> query = fields("queue", history.queue.name, "limit", 1000);
+        query.putAll(filter);
+        List<String> found = ok(history.queue.get("dlq", query)).get("messages").findValuesAsText("id");
+        history.log("search the dead letters by %s -> %d", filter, found.size());
+        for (Letters.Seen seen : history.letters) {
+            require(found.contains(seen.id()) == (history.model().letters.message(seen.place()).number() == number),
+                "the search is wrong about the dead letter %s", seen.place());
+        }
+        return filter;
     }
 
     private static void backoff(History history) {

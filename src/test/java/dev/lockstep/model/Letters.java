@@ -100,6 +100,10 @@ final class Letters {
         return filed.keySet().stream().filter(place -> place.group().equals(group)).map(place -> filed.get(place).message());
     }
 
+    Message message(Place place) {
+        return filed.get(place).message();
+    }
+
     boolean isFiled(Place place) {
         return filed.containsKey(place);
     }

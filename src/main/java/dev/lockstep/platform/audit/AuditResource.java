@@ -30,7 +30,7 @@ public class AuditResource {
     private static final int LIMIT = 100;
     private static final int MAX_LIMIT = 1000;
     /** A filter and all behind it, because a detail may be cut off anywhere. */
-    private static final Pattern FILTER = Pattern.compile("(\"where\":|[?&]where=).*", Pattern.DOTALL);
+    private static final Pattern FILTER = Pattern.compile("(\"(?:where|payloadContains)\":|[?&](?:where|payloadContains)=).*", Pattern.DOTALL);
     private static final String SHOWN = "$1" + QuotesValues.HIDDEN;
 
     @Inject

@@ -77,8 +77,8 @@ public class RequestReader {
     }
 
     /** Reads a body like {@link #read}, and refuses unknown fields. For requests that do more when a field is absent. */
-    public <T> T readKnown(byte[] body, Class<T> type) {
-        return read(body, MAPPER.readerFor(type).with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES), type, 2);
+    public <T> T readKnown(byte[] body, Class<T> type, String... otherFields) {
+        return read(body, MAPPER.readerFor(type).with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES), type, 2, otherFields);
     }
 
     /** @param depth 2 counts the elements of lists: Jackson would fill the heap with them */

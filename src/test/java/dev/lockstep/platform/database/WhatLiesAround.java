@@ -64,6 +64,27 @@ interface WhatLiesAround {
     }
 
     @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    default void aSearchReadsOnlyTheDeadLettersThatItComesTo(boolean namesQueue, boolean isAnalyzed) {
+        database().execute("truncate lockstep.dead_letter");
+        String queue = Broker.unique("dead");
+        List.of(Broker.unique("older"), queue, Broker.unique("newer")).forEach(this::bury);
+        if (isAnalyzed) {
+            database().execute("analyze lockstep.dead_letter");
+        }
+        String list = "/api/v1/dlq?payloadContains=1&limit=10" + (namesQueue ? "&queue=" + queue : "");
+        Map<String, Object> request = new HashMap<>(Map.of("payloadContains", "1", "limit", 10, "dryRun", true));
+        request.put("queue", namesQueue ? queue : null);
+
+        assertCosts("dead_letter", ROWS, 40, MANY / 2, () -> {
+            String next = broker().http().get(list).json().get("next").asText();
+            assertEquals(10, broker().http().get(list + "&after=" + next).json().get("total").asInt());
+            request.put("after", post("/api/v1/dlq/delete", request).get("next"));
+            assertEquals(10, post("/api/v1/dlq/delete", request).get("matched").asInt());
+        });
+    }
+
+    @ParameterizedTest
     @ValueSource(ints = {4, 7})
     default void aPeekAtWhatIsDeliverablePassesNoMessageInItsBackOff(int priority) {
         String queue = leasedJobs(priority);

@@ -179,6 +179,23 @@ class HiddenPayloadsIT {
     }
 
     @Test
+    void letsNoReaderSearchDeadLettersOrSeeWhatOthersHaveSought() {
+        TestCaller owns = TestCaller.with(server.http(), Map.of("roles", List.of("read-only", "read-write:" + NAME)));
+        for (String filter : List.of("payloadContains=iban", "where=data%20exists")) {
+            assertEquals(403, reader.get("/api/v1/dlq?queue=accounts&" + filter).status());
+            assertEquals(403, owns.get("/api/v1/dlq?" + filter).status());
+            assertTrue(showsPayload(owns.get("/api/v1/dlq?queue=accounts&" + filter)));
+        }
+        assertTrue(showsPayload(owns.post("/api/v1/dlq/replay", Map.of("queue", NAME, "payloadContains", "iban", "dryRun", true))));
+
+        admin.post("/api/v1/dlq/replay", Map.of("queue", NAME, "payloadContains", "sought-1"));
+        admin.post("/api/v1/dlq/delete", Map.of("queue", NAME, "where", "data = 'sought-2'"));
+        admin.send("DELETE", "/api/v1/dlq?queue=accounts&payloadContains=sought-3", null);
+        assertTrue(Stream.of("sought-1", "sought-2", "sought-3").allMatch(admin.get("/api/v1/audit").text()::contains));
+        assertFalse(reader.get("/api/v1/audit").text().contains("sought-"));
+    }
+
+    @Test
     void saysWhyItRefuses() {
         JsonNode refused = reader.get("/api/v1/messages/search?queue=accounts&text=iban").json();
 

@@ -1,0 +1,55 @@
+package dev.lockstep.filter;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ContainedTextTest {
+    private static Finding find(String text, Map<String, String> headers, String payload) {
+        return new ContainedText(text).in(new MessageFilter.Subject("queue", "partition", "id", headers, payload));
+    }
+
+    private static String base64(byte[] bytes) {
+        return '"' + Base64.getEncoder().encodeToString(bytes) + '"';
+    }
+
+    @Test
+    void findsATextHoweverItIsEscaped() {
+        String payload = "{\"to\":\"j\\u00F6rg\\u0040a\\/b \\ud83d\\ude00 $1 \\\"x\\\" c:\\\\u0041\"}";
+        for (String text : List.of("jörg@a/b", "😀", "$1 \"x\"", "c:\\u0041", "\"to\":\"j", "\\u00F6")) {
+            assertEquals(Finding.MATCH, find(text, Map.of(), payload), text);
+        }
+        for (String text : List.of("Jörg", "j.rg", "c:\\A", "queue", "partition")) {
+            assertEquals(Finding.NO_MATCH, find(text, Map.of(), payload), text);
+        }
+    }
+
+    @Test
+    void readsJmsBodiesAndProperties() {
+        String json = "{\"to\":\"j\\u00f6rg\"}";
+        assertEquals(Finding.MATCH, find("jörg", Map.of("jms-body", "bytes"), base64(json.getBytes(StandardCharsets.UTF_8))));
+        assertEquals(Finding.NO_MATCH, find("jürg", Map.of("jms-body", "bytes"), base64(json.getBytes(StandardCharsets.UTF_8))));
+        assertEquals(Finding.MATCH, find("jörg", Map.of("jms-body", "text"), "\"{\\\"to\\\":\\\"j\\\\u00f6rg\\\"}\""));
+        assertEquals(Finding.MATCH, find("jörg", Map.of("jms-properties", json), "1"));
+    }
+
+    @Test
+    void doesNotKnowWhatItCannotRead() {
+        assertEquals(Finding.UNREADABLE, find("ada", Map.of(), null));
+        assertEquals(Finding.UNREADABLE, find("ada", Map.of("jms-body", "bytes"), base64(new byte[] {-1, -1})));
+        assertEquals(Finding.MATCH, find("ada", Map.of("to", "ada"), null));
+    }
+
+    @Test
+    void oneFilterThatFailsOutweighsOneThatDoesNotKnow() {
+        assertEquals(List.of(Finding.UNREADABLE, Finding.NO_MATCH, Finding.UNREADABLE),
+            Stream.of(Finding.values()).map(Finding.UNREADABLE::and).toList());
+        assertEquals(List.of(Finding.UNREADABLE, Finding.NO_MATCH, Finding.UNREADABLE),
+            Stream.of(Finding.values()).map(one -> one.and(Finding.UNREADABLE)).toList());
+    }
+}
