@@ -11,6 +11,7 @@ import dev.lockstep.testing.Json;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.TestQueue;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,7 +80,7 @@ class ClientDeadLettersIT {
     void rejectsAResponseThatHasIgnoredTheFilter() throws IOException {
         DeadLetterPile.fail(queue, "bob");
         try (Gateway old = new Gateway(step -> null, UnaryOperator.identity(), path -> path.replace("payloadContains=", "unknown="))) {
-            LockstepClient ofOld = new LockstepClient(old.uri());
+            LockstepClient ofOld = old.client(Duration.ofSeconds(30));
             StringBuilder lines = new StringBuilder();
 
             assertEquals("unsupported", assertThrows(CallFailedException.class, () -> ofOld.searchDeadLetters(ada, 10, null)).code());

@@ -16,6 +16,7 @@ import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -239,6 +240,7 @@ class DeadLetterSearchIT {
     void theCausesOutliveTheMessage() {
         assertEquals(200, queue.configure("retentionEnabled", true, "completedRetentionSeconds", 1));
         fail(queue, "ada");
+        queue.age(Duration.ofHours(1));
         queue.awaitStored();
 
         JsonNode letter = queue.deadLetters().get(0);
