@@ -17,7 +17,8 @@ public final class DeadLetterPile {
      * @param payload SQL for the JSON text of the one with the number {@code n}, from 1
      */
     public static void add(TestQueue queue, int amount, String payload) {
-        queue.pop();
+        queue.push("creates the partition");
+        queue.ack(queue.one(), "completed");
         TestDatabase.ofTestServer().execute("""
             insert into lockstep.dead_letter (id, queue_id, partition_id, message_offset, consumer_group, message_id, transaction_id,
                 payload, message_created_at, error, retry_count, failed_at)
