@@ -99,7 +99,7 @@ class DeadLetterSearchIT {
         fail(queue, Map.of("account", ACCOUNT, "to", "ada@example.com"), "transactionId", "a");
         fail(queue, Map.of("account", ACCOUNT + 1, "to", "bob@example.com"), "transactionId", "b", "headers", Map.of("region", "north"));
         fail(queue, Map.of("account", Map.of("long", Long.toString(ACCOUNT))), "transactionId", "c",
-            "headers", Map.of("jms-body", "map", "jms-properties", "{\"tries\":{\"int\":\"7\"}}"));
+            "headers", Map.of("jms-body", "map", "jms-properties", "{\"tries\":{\"long\":\"7\"}}"));
 
         assertEquals(List.of("c", "a"), found("where", "data.account = " + ACCOUNT));
         assertEquals(List.of("c"), found("where", "properties.tries > 6 and partition = 'Default'"));
