@@ -74,6 +74,26 @@ class ReturningJobsIT {
         assertEquals("abcd", drainSingly());
     }
 
+    @ParameterizedTest
+    @CsvSource({"4, ACK_FAILED, abcd", "4, ACK_RETRY_IN_STEP, abcd", "7, ACK_FAILED, bcda"})
+    void releasedJobsDoNotOvertakeAnOlderOneThatGoesFirst(int priority, Way way, String expected) {
+        queue.pushAll(List.of("a", "b", "c", "d"), "priority", priority);
+        List<JsonNode> jobs = queue.pop("batch", 3);
+        List.of(1, 2).forEach(one -> bringBack(jobs.get(one), Way.RELEASE));
+        bringBack(jobs.get(0), way);
+
+        assertEquals(expected, drainSingly());
+    }
+
+    @Test
+    void withoutReleasedJobsFailedOnesGoInTheOrderOfTheirReturn() {
+        queue.pushAll(List.of("a", "b", "c"));
+        List<JsonNode> jobs = queue.pop("batch", 2);
+        List.of(1, 0).forEach(one -> bringBack(jobs.get(one), Way.ACK_FAILED));
+
+        assertEquals("bac", drainSingly());
+    }
+
     @Test
     void aJobThatCameBackBeforeFormat9KeepsItsPlace() {
         queue.pushAll(List.of("b", "w"));
