@@ -48,7 +48,8 @@ public interface OutcomeCases extends Cases {
     @Test
     default void aMessageThatExpiresBehindASlowJobIsNotHandled() {
         Variants single = variants().where(variant -> !variant.has(Trait.LISTS));
-        single.where(variant -> variant.has(Trait.ORDERED) || variant.has(Trait.FIFO) || !variant.has(Trait.PREFETCH)).each(run -> {
+        single.where(variant -> variant.has(Trait.ORDERED) || variant.has(Trait.FIFO) || variant.has(Trait.JMS_CONTAINER)
+                || !variant.has(Trait.PREFETCH)).each(run -> {
             run.startWarm().pushExpiring(3, Duration.ofMillis(200), "ok", "ok", "work:220", "ok", "ok");
             run.assertCommitted("0@1", "1@1", "2@1", "4@1");
             run.assertDead(Map.of(3, "expired before it was delivered"));

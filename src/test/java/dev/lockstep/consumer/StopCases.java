@@ -61,7 +61,7 @@ public interface StopCases extends Cases {
 
     @Test
     default void aShutdownDoesNotWaitForACallbackThatHangsAfterTheCommit() {
-        variants().with(Trait.CALLBACKS, Trait.PREFETCH).where(variant -> !variant.has(Trait.LISTS))
+        variants().with(Trait.CALLBACKS, Trait.PREFETCH).where(variant -> !variant.has(Trait.LISTS) && !variant.has(Trait.JMS_CONTAINER))
             .stopping(run -> run.startWarm().push("hangAfterCommit", "ok", "ok").awaitGate(), run -> {
                 run.stopAndInterrupt();
                 assertAvailable(run, 2);

@@ -37,7 +37,7 @@ public final class JmsListenerDriver implements Driver, AutoCloseable {
 
     @Override
     public List<Variant> variants() {
-        return Variant.onBothQueues(Variant.of(Trait.JMS_CONTAINER, Trait.SPRING, Trait.TRANSACTIONAL, Trait.CALLBACKS));
+        return Variant.onBothQueues(Variant.of(Trait.JMS_CONTAINER, Trait.SPRING, Trait.TRANSACTIONAL, Trait.CALLBACKS, Trait.PREFETCH));
     }
 
     @Override

@@ -115,6 +115,11 @@ public record Source(JmsDestination destination, String group, MessageSelector s
         return group.isEmpty() && selector.text() != null;
     }
 
+    /** Whether its consumers may prefetch. Those that choose their messages do not. */
+    public boolean takesAll() {
+        return selector.text() == null && !judgesExpiry;
+    }
+
     public void close() {
         ofConsumer.release();
         ofMessages.release();

@@ -67,6 +67,10 @@ public final class TaskGroup {
         task.done.thenRun(() -> until.remove(task));
     }
 
+    public boolean isIdle() {
+        return open.isEmpty();
+    }
+
     /** Waits until each running task has ended or is overdue. */
     public void await() {
         List.copyOf(open).forEach(this::await);

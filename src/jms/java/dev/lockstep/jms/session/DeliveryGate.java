@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
@@ -19,13 +21,15 @@ final class DeliveryGate {
     private record Poll(Thread thread, MessagePoller consumer) {
     }
 
+    /** No monitor, because on Java 21 a virtual thread that waits in one keeps its carrier. */
+    private final Lock lock = new ReentrantLock();
+    private final Condition changed = lock.newCondition();
     private final List<Poll> polls = new ArrayList<>();
     private final Set<Runnable> stopActions = ConcurrentHashMap.newKeySet();
     private volatile boolean started;
 
-    synchronized void start() {
-        started = true;
-        notifyAll();
+    void start() {
+        change(() -> started = true);
     }
 
     boolean isStarted() {
@@ -48,33 +52,44 @@ final class DeliveryGate {
     }
 
     /** Begins a poll. False if the connection stays stopped for so long, or the consumer ends. */
-    synchronized boolean enter(MessagePoller consumer, BooleanSupplier hasEnded, Duration wait) throws InterruptedException {
-        long end = System.nanoTime() + wait.toNanos();
-        while (!started && !hasEnded.getAsBoolean() && end - System.nanoTime() > 0) {
-            TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+    boolean enter(MessagePoller consumer, BooleanSupplier hasEnded, Duration wait) throws InterruptedException {
+        lock.lock();
+        try {
+            long left = wait.toNanos();
+            while (!started && !hasEnded.getAsBoolean() && left > 0) {
+                left = changed.awaitNanos(left);
+            }
+            return started && !hasEnded.getAsBoolean() && polls.add(new Poll(Thread.currentThread(), consumer));
+        } finally {
+            lock.unlock();
         }
-        return started && !hasEnded.getAsBoolean() && polls.add(new Poll(Thread.currentThread(), consumer));
     }
 
-    synchronized void leave(MessagePoller consumer) {
-        polls.remove(new Poll(Thread.currentThread(), consumer));
-        notifyAll();
+    void leave(MessagePoller consumer) {
+        change(() -> polls.remove(new Poll(Thread.currentThread(), consumer)));
     }
 
     /** Waits until these consumers have no poll in another thread. */
-    synchronized void await(Predicate<MessagePoller> consumers) {
-        boolean interrupted = false;
-        notifyAll();
-        polls.forEach(poll -> poll.consumer().wake());
-        while (polls.stream().anyMatch(poll -> !poll.thread().equals(Thread.currentThread()) && consumers.test(poll.consumer()))) {
-            try {
-                wait();
-            } catch (InterruptedException e) {
-                interrupted = true;
+    void await(Predicate<MessagePoller> consumers) {
+        lock.lock();
+        try {
+            changed.signalAll();
+            polls.forEach(poll -> poll.consumer().wake());
+            while (polls.stream().anyMatch(poll -> !poll.thread().equals(Thread.currentThread()) && consumers.test(poll.consumer()))) {
+                changed.awaitUninterruptibly();
             }
+        } finally {
+            lock.unlock();
         }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
+    }
+
+    private void change(Runnable work) {
+        lock.lock();
+        try {
+            work.run();
+            changed.signalAll();
+        } finally {
+            lock.unlock();
         }
     }
 }

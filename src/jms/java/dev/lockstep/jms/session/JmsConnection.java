@@ -150,7 +150,7 @@ public final class JmsConnection implements QueueConnection, TopicConnection {
         for (JmsSession session : sessions) {
             session.requireOutsideListener();
         }
-        state.gate.stop();
+        state.stop();
         state.tasks.await();
     }
 
@@ -160,7 +160,7 @@ public final class JmsConnection implements QueueConnection, TopicConnection {
             session.requireOutsideListener();
             session.work.completions.await();
         }
-        state.gate.stop();
+        state.stop();
         for (JmsSession session : sessions) {
             session.leave();
         }

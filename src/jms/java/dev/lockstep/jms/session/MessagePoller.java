@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
@@ -24,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * and the consumer may still deliver. Otherwise the message is released, as if it had never been leased.
  *
  * <p>The pop is a {@link BackgroundTask}, so the waiting thread can leave at any time. Its next wait takes over a running pop. A message
- * that arrives after a timeout is kept for that wait, for the time of one lease. Otherwise a slow server would never deliver.
+ * that arrives after a timeout is kept for that wait, for the time of one lease. Otherwise a slow server would never deliver. A
+ * prefetched message needs no pop, so the waiting thread takes it itself.
  */
 @NullMarked
 final class MessagePoller {
@@ -39,6 +43,9 @@ final class MessagePoller {
     private final SessionWork session;
     private final TaskGroup tasks;
     private final BooleanSupplier mayDeliver;
+    /** No monitor, because on Java 21 a virtual thread that waits in one keeps its carrier. */
+    private final Lock lock = new ReentrantLock();
+    private final Condition changed = lock.newCondition();
     private final Runnable onStop = this::wake;
     private volatile boolean isAwaited;
     private boolean hasTimedOut;
@@ -61,10 +68,26 @@ final class MessagePoller {
      * @param millisLeft the remaining time of the whole receive, of which this wait may be a part
      * @param needsAnswer whether it waits until the server has answered or the call has failed, so that nothing means an empty queue
      */
-    synchronized Optional<Receipt> next(Duration wait, LongSupplier millisLeft, boolean needsAnswer) throws JMSException {
-        if (arrived != null && isOutdated(arrived)) {
-            take().ifPresent(this::release);
+    Optional<Receipt> next(Duration wait, LongSupplier millisLeft, boolean needsAnswer) throws JMSException {
+        lock.lock();
+        try {
+            if (arrived != null && isOutdated(arrived)) {
+                take().ifPresent(this::release);
+            }
+            Optional<Receipt> prefetched = needsNoPop() ? receiver.prefetched() : Optional.empty();
+            return prefetched.isPresent() ? prefetched : awaitNext(wait, millisLeft, needsAnswer);
+        } finally {
+            lock.unlock();
         }
+    }
+
+    /** Whether nothing is under way that a prefetched message would overtake. */
+    private boolean needsNoPop() {
+        return pop == null && arrived == null && mayDeliver.getAsBoolean() && session.mayGoOn()
+            && tasks.lateMessages().of(receiver.sourceName()).isEmpty();
+    }
+
+    private Optional<Receipt> awaitNext(Duration wait, LongSupplier millisLeft, boolean needsAnswer) throws JMSException {
         isAwaited = true;
         try {
             await(System.nanoTime() + wait.toNanos(), millisLeft, needsAnswer);
@@ -107,7 +130,7 @@ final class MessagePoller {
             if (patience <= 0) {
                 return;
             }
-            TimeUnit.NANOSECONDS.timedWait(this, patience);
+            changed.awaitNanos(patience);
         }
     }
 
@@ -128,7 +151,7 @@ final class MessagePoller {
             } catch (JMSException | RuntimeException e) {
                 fail(Failures.of(e));
             } finally {
-                endPop();
+                change(() -> pop = null);
                 needed.release();
             }
         }, session.settlements);
@@ -150,24 +173,35 @@ final class MessagePoller {
     }
 
     /** @param age of the pop. The lease is no older */
-    private synchronized boolean offer(Arrival arrival, Duration age) {
-        if (!isAwaited) {
-            if (!hasTimedOut || !Provider.renewsInTime(age)) {
+    private boolean offer(Arrival arrival, Duration age) {
+        lock.lock();
+        try {
+            if (!isAwaited && !keep(arrival, age)) {
                 return false;
             }
-            // before the question, so that a stop either is seen here or calls back
-            session.connection.gate.addStopAction(onStop);
-            if (!mayDeliver.getAsBoolean()) {
-                session.connection.gate.removeStopAction(onStop);
-                return false;
-            }
-            endOfKeeping = session.connection.provider.runAfter(KEEP, () -> releaseIfKept(arrival));
+            arrived = arrival;
+            return true;
+        } finally {
+            lock.unlock();
         }
-        arrived = arrival;
+    }
+
+    /** Returns whether a message for which no thread waits is kept for the next wait. */
+    private boolean keep(Arrival arrival, Duration age) {
+        if (!hasTimedOut || !Provider.renewsInTime(age)) {
+            return false;
+        }
+        // before the question, so that a stop either is seen here or calls back
+        session.connection.gate.addStopAction(onStop);
+        if (!mayDeliver.getAsBoolean()) {
+            session.connection.gate.removeStopAction(onStop);
+            return false;
+        }
+        endOfKeeping = session.connection.provider.runAfter(KEEP, () -> change(() -> releaseIfKept(arrival)));
         return true;
     }
 
-    private synchronized void releaseIfKept(Arrival arrival) {
+    private void releaseIfKept(Arrival arrival) {
         if (!isAwaited && arrival.equals(arrived)) {
             take().ifPresent(this::release);
         }
@@ -184,24 +218,35 @@ final class MessagePoller {
         return taken;
     }
 
-    private synchronized void fail(JMSException thrown) {
-        if (isAwaited) {
-            failure = thrown;
-        } else if (mayDeliver.getAsBoolean()) {
-            session.connection.reportRecoverable(thrown);
-        } else {
-            Provider.LOG.log(System.Logger.Level.WARNING, "A consumer had stopped when its call failed: {0}", thrown.toString());
+    private void fail(JMSException thrown) {
+        lock.lock();
+        try {
+            if (isAwaited) {
+                failure = thrown;
+            } else if (mayDeliver.getAsBoolean()) {
+                session.connection.reportRecoverable(thrown);
+            } else {
+                Provider.LOG.log(System.Logger.Level.WARNING, "A consumer had stopped when its call failed: {0}", thrown.toString());
+            }
+        } finally {
+            lock.unlock();
         }
     }
 
-    private synchronized void endPop() {
-        pop = null;
-        notifyAll();
+    /** Changes the state under the lock, and lets the waiting thread see that. */
+    private void change(Runnable work) {
+        lock.lock();
+        try {
+            work.run();
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Releases the message of the last {@link #next} if it is not delivered after all. */
     BackgroundTask release(Receipt receipt) {
-        return tasks.lateMessages().watch(session.settlements.start(() -> receiver.release(receipt)), List.of(receipt.source()));
+        return tasks.lateMessages().watch(session.returns.start(() -> receiver.release(receipt)), List.of(receipt.source()));
     }
 
     void close() {
@@ -209,10 +254,11 @@ final class MessagePoller {
     }
 
     /** Lets the thread that waits see that the consumer may not deliver any more. If so, a message that was kept is released. */
-    synchronized void wake() {
-        if (arrived != null && !mayDeliver.getAsBoolean()) {
-            releaseIfKept(arrived);
-        }
-        notifyAll();
+    void wake() {
+        change(() -> {
+            if (arrived != null && !mayDeliver.getAsBoolean()) {
+                releaseIfKept(arrived);
+            }
+        });
     }
 }
