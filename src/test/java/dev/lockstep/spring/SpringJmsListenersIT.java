@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.client.Gateway;
 import dev.lockstep.step.Ack;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.CountingProxy;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.Tag;
@@ -418,6 +420,21 @@ class SpringJmsListenersIT extends OnSharedServer {
             assertEquals(2, context.getBean(Plain.class).calls().size());
             // the ack, the row, the send, the reply and the commit
             await().until(proxy::markedTransactions, List.of(5)::equals);
+        }
+    }
+
+    @SpringTest
+    void busyListenersSharePopsAndMakeNoOtherCall() throws IOException {
+        Application application = application(0).with("spring.jms.listener.min-concurrency", 8);
+        List<String> scripts = IntStream.range(0, 400).mapToObj(i -> "job" + i).toList();
+        jobs.pushAll(scripts);
+        try (Gateway gateway = new Gateway(); ConfigurableApplicationContext context = application
+                .with("lockstep.url", "http://localhost:" + gateway.port()).start(Plain.class, Service.class)) {
+            List<String> calls = context.getBean(Plain.class).calls();
+            await().atMost(Duration.ofMinutes(1)).until(() -> calls.size() >= scripts.size());
+
+            assertTrue(gateway.calls("/") < scripts.size());
+            assertEquals(scripts.stream().map(script -> script + " 1").sorted().toList(), calls.stream().sorted().toList());
         }
     }
 
