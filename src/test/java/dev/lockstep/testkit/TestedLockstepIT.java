@@ -2,6 +2,7 @@ package dev.lockstep.testkit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -145,6 +146,50 @@ class TestedLockstepIT extends OnTestedServer {
         } finally {
             tested.reset(queue.name());
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aJobIsCompletedOnlyIfItHasNotFailed(boolean ordered) {
+        TestQueue queue = new TestQueue("ordered", ordered, "retryLimit", 1);
+        queue.push("ada", "transactionId", "mail-1");
+        queue.drain("other");
+        queue.ack(queue.one(), "failed", "error", "the server is busy");
+        String late = assertThrows(ConditionTimeoutException.class,
+            () -> tested.waitingAtMost(Duration.ofSeconds(2)).awaitCompleted(queue.name(), "g")).getMessage();
+        assertTrue(late.endsWith("mail-1 waits for a retry: the server is busy"), late);
+
+        queue.ack(queue.one(), "failed", "error", "no such mailbox");
+        tested.awaitSettled(queue.name(), "g");
+        tested.awaitCompleted(queue.name(), "other");
+        queue.push("still waits");
+        String dead = assertThrows(AssertionError.class, () -> tested.awaitCompleted(queue.name(), "g")).getMessage();
+        assertTrue(dead.endsWith("message mail-1: no such mailbox"), dead);
+        assertEquals(List.of(List.of("g", "Default", "mail-1", "ada", "no such mailbox")), tested.deadLetters(queue.name()).stream()
+            .map(one -> List.of(one.group(), one.partition(), one.transactionId(), one.payload().asText(), one.error())).toList());
+    }
+
+    @Test
+    void listsMoreDeadLettersThanAPageHas() {
+        TestQueue queue = new TestQueue("ordered", false);
+        List<Integer> payloads = IntStream.rangeClosed(0, TestedLockstep.LIST_PAGE).boxed().toList();
+        queue.pushAll(payloads);
+        queue.pop("consumerGroup", TestedLockstep.QUEUE_MODE, "batch", 100).forEach(message -> queue.ack(message, "dlq"));
+
+        List<DeadLetter> letters = tested.deadLetters(queue.name());
+
+        assertEquals(payloads, letters.stream().map(one -> one.payload().asInt()).toList());
+        assertNull(letters.get(0).group());
+        assertThrows(AssertionError.class, () -> tested.awaitCompleted(queue.name(), null));
+        assertEquals(List.of(), tested.deadLetters(Broker.unique("misspelt")));
+    }
+
+    @Test
+    void aDroppedJobDoesNotCountAsCompleted() {
+        TestQueue queue = new TestQueue("deadLetterQueue", false, "retryLimit", 0);
+        queue.push(1);
+        queue.ack(queue.one(), "failed");
+        assertThrows(IllegalStateException.class, () -> tested.awaitCompleted(queue.name(), "g"));
     }
 
     @Test

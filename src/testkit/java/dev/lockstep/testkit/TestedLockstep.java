@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,7 @@ import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * A running Lockstep, for tests: shows which messages were pushed and which are settled, and ends timers and delays early. Each method sees
@@ -34,8 +36,8 @@ import org.awaitility.core.ConditionFactory;
 public final class TestedLockstep {
     /** The rows that one call reads of a list that is read to its end. */
     static final int LIST_PAGE = 50;
+    static final String QUEUE_MODE = "__QUEUE_MODE__";
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String QUEUE_MODE = "__QUEUE_MODE__";
     private static final int PAGE = 1000;
     private static final int USUAL_PRIORITY = 4;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
@@ -149,8 +151,57 @@ public final class TestedLockstep {
     }
 
     /**
-     * Waits until a group has settled every message of a queue: acked, archived or dead-lettered. It does not wait for
-     * {@link #delayed} messages.
+     * Waits until a group has completed every message of a queue. It does not wait for {@link #delayed} messages.
+     *
+     * @param group null for queue mode
+     * @throws AssertionError with its error, as soon as the group has a dead letter in the queue, also one of an earlier test
+     * @throws ConditionTimeoutException if the time is up; it has the last error of a message that waits for a retry
+     * @throws IllegalStateException if the queue keeps no dead letters, so that a failure would go unnoticed
+     */
+    public void awaitCompleted(String queue, String group) {
+        String path = "/api/v1/resources/queues/" + encoded(queue);
+        String ofGroup = encoded(group == null ? QUEUE_MODE : group);
+        try {
+            Awaitility.await(queue + " to be completed by " + group).atMost(patience).until(() -> {
+                // in this order, because the last message may be settled as a dead letter
+                boolean isSettled = isSettled(queue, group);
+                JsonNode dead = get("/api/v1/dlq?limit=1&queue=" + encoded(queue) + "&consumerGroup=" + ofGroup);
+                if (dead.path("messages").has(0)) {
+                    throw new AssertionError("the queue " + queue + " has " + dead.path("total") + " dead letter(s)"
+                        + (group == null ? "" : " of the group " + group) + ". The newest is " + new DeadLetter(dead.at("/messages/0")));
+                }
+                return isSettled;
+            });
+        } catch (ConditionTimeoutException late) {
+            JsonNode failing = get(path + "/unsettled?state=retrying&limit=1&group=" + ofGroup).at("/messages/0");
+            throw !failing.hasNonNull("lastError") ? late : new ConditionTimeoutException(late.getMessage() + " Message "
+                + failing.path("transactionId").asText() + " waits for a retry: " + failing.at("/lastError/error").asText(), late);
+        }
+        if (!get(path + "?limit=1").at("/options/deadLetterQueue").asBoolean(true)) {
+            throw new IllegalStateException("the queue " + queue + " keeps no dead letters, so a failed message would count as completed."
+                + " Use awaitSettled, and check the job's effect");
+        }
+    }
+
+    /** Returns the dead letters of all groups of a queue, the oldest first; none if the queue does not exist. */
+    public List<DeadLetter> deadLetters(String queue) {
+        // by id, because a new dead letter shifts the pages
+        Map<String, DeadLetter> found = new LinkedHashMap<>();
+        int offset = 0;
+        JsonNode page;
+        do {
+            page = get("/api/v1/dlq?queue=" + encoded(queue) + "&limit=" + LIST_PAGE + "&offset=" + offset).path("messages");
+            page.forEach(letter -> found.putIfAbsent(letter.path("id").asText(), new DeadLetter(letter)));
+            offset += page.size();
+        } while (!page.isEmpty());
+        List<DeadLetter> letters = new ArrayList<>(found.values());
+        Collections.reverse(letters);
+        return letters;
+    }
+
+    /**
+     * Waits until a group has settled every message of a queue: acked, archived or dead-lettered. To expect success, use
+     * {@link #awaitCompleted}. It does not wait for {@link #delayed} messages.
      *
      * @param group null for queue mode
      */

@@ -2,6 +2,7 @@ package com.example.shop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.lockstep.testkit.DeadLetter;
 import dev.lockstep.testkit.TestedLockstep;
 import java.io.File;
 import java.net.URI;
@@ -11,6 +12,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.List;
 import java.util.UUID;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
@@ -41,8 +43,8 @@ class ShopIT {
     @Test
     void paysAnOrderAndSendsItsReceipt() throws Exception {
         assertEquals(201, place("120.50"));
-        lockstep.awaitSettled("shop-orders", "payments");
-        lockstep.awaitSettled("shop-receipts", "mail");
+        assertEquals(List.of(), errorsOfPayment());
+        lockstep.awaitCompleted("shop-receipts", "mail");
 
         assertEquals("true", send(HttpRequest.newBuilder(route("orders/" + id + "/paid"))).body());
         assertEquals(1, pushed("shop-receipts", "receipt-" + id));
@@ -58,10 +60,16 @@ class ShopIT {
     @Test
     void remindsOfAnOrderThatIsNotPaid() throws Exception {
         place("0");
-        lockstep.awaitSettled("shop-orders", "payments");
+        assertEquals(List.of("nothing to pay"), errorsOfPayment());
 
         lockstep.fireTimer("shop-reminders", id);
         assertEquals(1, pushed("shop-reminders", "reminder-" + id));
+    }
+
+    /** awaitCompleted would also fail for the dead letter of another test. */
+    private List<String> errorsOfPayment() {
+        lockstep.awaitSettled("shop-orders", "payments");
+        return lockstep.deadLetters("shop-orders").stream().filter(dead -> dead.transactionId().equals(id)).map(DeadLetter::error).toList();
     }
 
     private long pushed(String queue, String transactionId) {

@@ -1,15 +1,11 @@
 package com.example.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.testkit.TestedLockstep;
 import java.math.BigDecimal;
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -30,12 +26,6 @@ class ShopTest {
     @Autowired
     private TestedLockstep lockstep;
 
-    /** A server that has just started may need more than the usual ten seconds. */
-    @BeforeAll
-    static void bePatient() {
-        Awaitility.setDefaultTimeout(Duration.ofMinutes(1));
-    }
-
     @BeforeEach
     void resetLockstep() {
         lockstep.reset();
@@ -45,7 +35,9 @@ class ShopTest {
     void anOrderIsPaidAndGetsAReceipt() {
         UUID id = shop.place("ada", new BigDecimal("12.50")).getId();
 
-        await().untilAsserted(() -> assertThat(receipts(id)).containsExactly(new BigDecimal("12.50")));
+        lockstep.awaitCompleted("spring-payments", null);
+        lockstep.awaitCompleted("spring-receipts", null);
+        assertThat(receipts(id)).containsExactly(new BigDecimal("12.50"));
         assertThat(orders.findById(id).orElseThrow().getPaid()).isEqualTo("12.50");
     }
 
@@ -57,7 +49,9 @@ class ShopTest {
         });
         UUID next = shop.place("bob", BigDecimal.TEN).getId();
 
-        await().untilAsserted(() -> assertThat(receipts(next)).hasSize(1));
+        lockstep.awaitCompleted("spring-payments", null);
+        lockstep.awaitCompleted("spring-receipts", null);
+        assertThat(receipts(next)).hasSize(1);
         assertThat(lockstep.pushed("spring-payments")).filteredOn(message -> message.partition().equals("bob")).hasSize(1);
     }
 
