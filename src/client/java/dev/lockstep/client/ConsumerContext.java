@@ -28,6 +28,7 @@ final class ConsumerContext {
     private final Releases releases = new Releases();
     private final Wakeup wakeup = new Wakeup();
     private final DroppedStepWarning droppedSteps = new DroppedStepWarning(LOG);
+    private final NextAttempt nextAttempt = new NextAttempt();
     private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
     private final CountDownLatch closing = new CountDownLatch(1);
 
@@ -62,6 +63,10 @@ final class ConsumerContext {
     /** Whether the consumer acks in the transactions of its handler. */
     boolean isTransactional() {
         return isTransactional;
+    }
+
+    NextAttempt nextAttempt() {
+        return nextAttempt;
     }
 
     DroppedStepWarning droppedSteps() {

@@ -15,11 +15,13 @@ import org.jspecify.annotations.Nullable;
  * @param leaseTime the option of that name, in seconds
  * @param maxDeliveries 0 for any number
  * @param retryLimit the queue's option, which pops only report to their consumers; acks enforce it
+ * @param retryBackoff likewise, as it is stored; null if the queue has none
  * @param keepsDeadLetters otherwise a message that is given up is dropped
  * @param limits null if the queue has none
  */
 @NullMarked
-public record DeliveryRule(long leaseTime, long maxDeliveries, long retryLimit, boolean keepsDeadLetters, @Nullable Limits limits) {
+public record DeliveryRule(long leaseTime, long maxDeliveries, long retryLimit, @Nullable String retryBackoff, boolean keepsDeadLetters,
+                           @Nullable Limits limits) {
     /**
      * What is known of a message for one group.
      *

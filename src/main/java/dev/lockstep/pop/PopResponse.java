@@ -5,10 +5,12 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.lockstep.claim.Claim;
 import dev.lockstep.claim.Delivery;
+import dev.lockstep.claim.DeliveryRule;
 import dev.lockstep.claim.PopRequest;
 import dev.lockstep.claim.PopTarget;
 import dev.lockstep.claim.PoppedMessage;
 import dev.lockstep.pop.UndeliverablePops.WithMessages;
+import dev.lockstep.queue.RetryBackoff;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +38,7 @@ public record PopResponse(boolean success, String queue, @Nullable String partit
     public record Prefetch(boolean ordered, boolean allowed, long backlog,
                            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Long> ttlMs,
                            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean sharedAcks,
-                           @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long retryLimit) {
+                           @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long retryLimit, Retries retries) {
         static Prefetch of(Delivery delivery, boolean recordsSteps) {
             Claim first = delivery.claims().get(0);
             boolean ordered = delivery.decision().shared() == null;
@@ -44,7 +46,14 @@ public record PopResponse(boolean success, String queue, @Nullable String partit
             boolean allowed = !first.candidate().rule().countsDeliveries();
             return new Prefetch(ordered, allowed, ordered ? first.candidate().nextOffset() - first.start() : 0,
                 ttls.stream().anyMatch(ttl -> ttl > 0) ? ttls : null, allowed && !recordsSteps ? true : null,
-                ordered ? null : first.candidate().rule().retryLimit());
+                ordered ? null : first.candidate().rule().retryLimit(), Retries.of(first.candidate().rule()));
+        }
+    }
+
+    /** The queue's {@code retryLimit} and {@code retryBackoff}, so that a consumer can log what follows a failure. */
+    public record Retries(long limit, @Nullable RetryBackoff backoff) {
+        static Retries of(DeliveryRule rule) {
+            return new Retries(rule.retryLimit(), RetryBackoff.ofColumn(rule.retryBackoff()));
         }
     }
 

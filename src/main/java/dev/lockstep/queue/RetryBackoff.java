@@ -1,5 +1,6 @@
 package dev.lockstep.queue;
 
+import dev.lockstep.internal.Backoff;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.json.JsonBody;
@@ -76,7 +77,6 @@ public record RetryBackoff(long initialMs, double factor, long maxMs, double jit
 
     /** The wait after so many failures, with a chance from 0 to 1. */
     public Duration after(long failures, double chance) {
-        double wait = initialMs == 0 ? 0 : Math.min(initialMs * Math.pow(factor, failures - 1.0), (double) maxMs);
-        return Duration.ofMillis(Math.min((long) (wait * (1 + jitter * chance)), MAX_MILLIS));
+        return new Backoff(initialMs, factor, maxMs, jitter).after(failures, chance);
     }
 }

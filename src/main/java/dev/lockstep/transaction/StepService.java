@@ -237,7 +237,7 @@ public class StepService {
         Map<KvKey, Long> version = state.keys() == null ? Map.of() : state.keys().versions();
         return decisions.stream().map(decision -> new Outcome(UuidCreator.getTimeOrderedEpochPlus1(),
             decision.result(pushed, version, timer), null, null,
-            decision.acks() != null && decision.acks().hasRetries(),
+            decision.acks() == null ? Optional.empty() : decision.acks().retryDelay(),
             warnings(decision.call(), state::pushes))).toList();
     }
 

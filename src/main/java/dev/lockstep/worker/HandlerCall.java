@@ -21,6 +21,7 @@ import dev.lockstep.worker.spi.Mdc;
 import dev.lockstep.worker.spi.Message;
 import dev.lockstep.worker.spi.WorkerEvent;
 import dev.lockstep.worker.spi.WorkerEvent.Kind;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,7 @@ final class HandlerCall {
     private final HandlerOutput output;
     /** The logging context at the end of the handler. Its failure is logged later, and maybe by another thread. */
     private volatile Map<String, String> mdcOfHandler = Map.of();
+    private volatile Duration retryDelay = Duration.ZERO;
 
     HandlerCall(DeployedHandler handler, ApplicationCode application, HandlerPlan plan, List<HeldMessage> held, CallState state,
                 Services services, Signals signals, HandlerActivity activity, UndeploymentDetector departure, BackOff backOff) {
@@ -249,6 +251,11 @@ final class HandlerCall {
         }
     }
 
+    /** Notes the wait that the ack of a failure has set, which may be the queue's back-off. */
+    void noteRetryDelay(Duration delay) {
+        retryDelay = delay;
+    }
+
     /** Reports what happened to the messages. */
     void report(Disposition disposition, Kind kind) {
         reportFailure(disposition);
@@ -256,8 +263,8 @@ final class HandlerCall {
         if (kind == Kind.DEAD_LETTERED) {
             log(System.Logger.Level.ERROR, "is a dead letter: " + disposition.reason(), disposition.failure());
         } else if (kind == Kind.RETRIED && disposition.failed()) {
-            log(System.Logger.Level.WARNING, "failed, next attempt in " + disposition.delayMillis() + " ms"
-                + (disposition.prefersBackoff() ? ", unless the queue has a retryBackoff: " : ": ") + disposition.reason(), disposition.failure());
+            log(System.Logger.Level.WARNING, "failed, next attempt in " + retryDelay.toMillis() + " ms: " + disposition.reason(),
+                disposition.failure());
         }
     }
 

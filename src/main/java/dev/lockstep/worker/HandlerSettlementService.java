@@ -20,6 +20,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -107,14 +108,15 @@ public class HandlerSettlementService implements ContextSteps {
     private Kind settle(HandlerCall call, Disposition disposition, Function<StepCall, Outcome> apply) {
         Ack ack = disposition.ack(call.held());
         Step step = disposition.keepsWork() ? call.output().step() : new Step();
-        boolean retried = apply.apply(checked(call, step.ack(ack), disposition, List.of())).retried();
+        Optional<Duration> retryDelay = apply.apply(checked(call, step.ack(ack), disposition, List.of())).retryDelay();
+        retryDelay.ifPresent(call::noteRetryDelay);
         if (ack.status() == Ack.Status.COMPLETED) {
             return Kind.SUCCEEDED;
         }
         if (ack.status() == Ack.Status.RETRY) {
             return Kind.ABANDONED;
         }
-        return retried ? Kind.RETRIED : Kind.DEAD_LETTERED;
+        return retryDelay.isPresent() ? Kind.RETRIED : Kind.DEAD_LETTERED;
     }
 
     /** @param held the messages that are completed without an ack */

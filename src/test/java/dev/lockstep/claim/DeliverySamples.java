@@ -231,6 +231,6 @@ public final class DeliverySamples {
 
     /** The only place where tests make a rule, so that a new option changes no other. */
     public static DeliveryRule rule(long leaseTime, long maxDeliveries, Limits limits) {
-        return new DeliveryRule(leaseTime, maxDeliveries, 3, true, limits);
+        return new DeliveryRule(leaseTime, maxDeliveries, 3, null, true, limits);
     }
 }

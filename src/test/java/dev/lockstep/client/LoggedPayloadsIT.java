@@ -77,7 +77,8 @@ class LoggedPayloadsIT {
 
         String log = Files.readString(output);
         assertFalse(log.contains("4111-secret"), log);
-        List.of("at age", "at weight", "InvalidFormatException", "Caused by: java.io.IOException: the bank is closed")
+        List.of("at age", "at weight", "InvalidFormatException", "Caused by: java.io.IOException: the bank is closed",
+            "in attempt 1. If a retry is left, the next comes at once, or after the queue's retryBackoff")
             .forEach(part -> assertTrue(log.contains(part), part + " in " + log));
     }
 }

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Semaphore;
@@ -28,6 +29,8 @@ import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Services in JVMs of their own, for their options, and because JBoss Modules on the class path of the tests swallows what is logged. */
 @ArquillianTest
@@ -48,6 +51,25 @@ class PlainServiceIT {
                 return null;
             });
             System.out.println("handled: " + handled.await(60, TimeUnit.SECONDS));
+            consumer.close();
+        }
+    }
+
+    /** Fails until its message is a dead letter. */
+    public static final class Failing {
+        public static void main(String[] arguments) throws InterruptedException {
+            LockstepClient client = LockstepClient.builder(URI.create(arguments[0])).schema("other").build();
+            client.apply(new Step().push(Push.to(arguments[1], 1).transactionId("m-1")));
+            CountDownLatch dead = new CountDownLatch(1);
+            Consumer consumer = client.consume(Subscription.to(arguments[1], "g").observer(new ConsumerObserver() {
+                @Override
+                public void onDeadLetter(ReceivedMessage message, String reason, Throwable cause) {
+                    dead.countDown();
+                }
+            }), (message, delivery) -> {
+                throw new IOException("the bank is closed");
+            });
+            System.out.println("dead: " + dead.await(60, TimeUnit.SECONDS));
             consumer.close();
         }
     }
@@ -110,6 +132,15 @@ class PlainServiceIT {
     void needsNoModuleForSqlAndLogsADeadLetter() throws IOException {
         assertPrints(run(Busy.class, "--limit-modules=java.net.http,java.logging"), "handled: true",
             "SEVERE: Message m-1 of queue " + queue + " is a dead letter after attempt 1: ", ", caused by com.fasterxml");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aWarningNamesTheAttemptAndTheBackOffOfTheQueue(boolean ordered) throws IOException {
+        Broker.ofTestServer().http().post("/api/v1/configure", Map.of("queue", queue, "options",
+            Map.of("ordered", ordered, "retryLimit", 2, "retryBackoff", Map.of("initialMs", 100, "factor", 3, "jitter", 0.5))));
+        assertPrints(run(Failing.class), "dead: true", "m-1 in attempt 1, next attempt in 100 to 150 ms",
+            "m-1 in attempt 2, next attempt in 300 to 450 ms", "m-1 in attempt 3, no attempt follows");
     }
 
     @Test

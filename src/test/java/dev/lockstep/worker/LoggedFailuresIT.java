@@ -49,6 +49,13 @@ class LoggedFailuresIT {
     }
 
     @Test
+    void theLineOfAFailureHasTheWaitThatTheQueueHasDecided() throws IOException {
+        String id = pushAndAwait("fails-in-order", 7);
+
+        assertHas(entriesWith(id).get(1).get("message").asText(), "attempt 1: failed, next attempt in 123 ms: ");
+    }
+
+    @Test
     void aHiddenPayloadStaysHidden() throws IOException {
         String id = pushAndAwait("fails-regular", "pin-of-max");
 

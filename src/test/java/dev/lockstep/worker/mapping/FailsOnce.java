@@ -6,6 +6,7 @@ import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.Message;
 import dev.lockstep.worker.spi.MessageHandler;
 import dev.lockstep.worker.spi.Mode;
+import dev.lockstep.worker.spi.QueueDefinition;
 import dev.lockstep.worker.spi.QueueHandler;
 import dev.lockstep.worker.spi.Retry;
 import dev.lockstep.worker.spi.Subscribe;
@@ -92,6 +93,12 @@ public abstract class FailsOnce implements MessageHandler<Message> {
             audit.onMessage(message, context);
             return super.onMessage(message, context);
         }
+    }
+
+    @ApplicationScoped
+    @QueueDefinition(name = "fails-in-order", options = "retryBackoff={\"initialMs\":123,\"jitter\":0}")
+    @QueueHandler(queue = "fails-in-order", group = "g", subscription = Subscribe.ALL, concurrency = 1)
+    public static class BacksOff extends FailsOnce {
     }
 
     @ApplicationScoped

@@ -1,0 +1,50 @@
+package dev.lockstep.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.lockstep.internal.Backoff;
+import dev.lockstep.step.Ack;
+import java.time.Duration;
+import org.jspecify.annotations.NullMarked;
+
+/** Says for the log what follows a failure, by the options that the queue had at the consumer's last pop. */
+@NullMarked
+final class NextAttempt {
+    private volatile JsonNode retries = MissingNode.getInstance();
+
+    /** @param prefetch the field of that name in the response to a pop */
+    void learn(JsonNode prefetch) {
+        retries = prefetch.path("retries");
+    }
+
+    /**
+     * @param failures of the message, with this one
+     * @param mayExpire whether the message has a time to live
+     */
+    String after(Ack ack, int failures, boolean mayExpire) {
+        JsonNode known = retries;
+        if (ack.status() == Ack.Status.DEAD_LETTER || failures > known.path("limit").asLong(Long.MAX_VALUE)) {
+            return "no attempt follows";
+        }
+        return "next attempt in " + delay(ack, failures, known) + (mayExpire ? ", unless the message expires" : "");
+    }
+
+    private static String delay(Ack ack, int failures, JsonNode retries) {
+        Duration own = ack.delay();
+        String ownText = (own == null ? 0 : own.toMillis()) + " ms";
+        boolean leavesItToQueue = own == null || ack.prefersBackoff();
+        if (retries.isMissingNode()) {
+            // a node of 1.9.0 does not tell the options
+            return ownText + (leavesItToQueue ? " or after the queue's retryBackoff" : "") + ", if a retry is left";
+        }
+        JsonNode option = retries.path("backoff");
+        Backoff backoff = new Backoff(option.path("initialMs").asLong(), option.path("factor").asDouble(), option.path("maxMs").asLong(),
+            option.path("jitter").asDouble());
+        if (!leavesItToQueue || backoff.initialMs() == 0) {
+            return ownText;
+        }
+        long least = backoff.after(failures, 0).toMillis();
+        long most = backoff.after(failures, 1).toMillis();
+        return least + (most > least ? " to " + most : "") + " ms";
+    }
+}
