@@ -1,6 +1,5 @@
 package dev.lockstep.internal;
 
-import dev.lockstep.step.Ack;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 
@@ -8,8 +7,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record Backoff(long initialMs, double factor, long maxMs, double jitter) {
     /** The wait after so many failures, with a chance from 0 to 1. */
-    public Duration after(long failures, double chance) {
+    public Duration after(long failures, double chance, Duration longest) {
         double wait = initialMs == 0 ? 0 : Math.min(initialMs * Math.pow(factor, failures - 1.0), (double) maxMs);
-        return Duration.ofMillis(Math.min((long) (wait * (1 + jitter * chance)), Ack.MAX_DELAY.toMillis()));
+        return Duration.ofMillis(Math.min((long) (wait * (1 + jitter * chance)), longest.toMillis()));
     }
 }

@@ -43,8 +43,8 @@ final class NextAttempt {
         if (!leavesItToQueue || backoff.initialMs() == 0) {
             return ownText;
         }
-        long least = backoff.after(failures, 0).toMillis();
-        long most = backoff.after(failures, 1).toMillis();
+        long least = backoff.after(failures, 0, Ack.MAX_DELAY).toMillis();
+        long most = backoff.after(failures, 1, Ack.MAX_DELAY).toMillis();
         return least + (most > least ? " to " + most : "") + " ms";
     }
 }

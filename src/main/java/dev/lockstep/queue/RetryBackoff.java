@@ -77,6 +77,6 @@ public record RetryBackoff(long initialMs, double factor, long maxMs, double jit
 
     /** The wait after so many failures, with a chance from 0 to 1. */
     public Duration after(long failures, double chance) {
-        return new Backoff(initialMs, factor, maxMs, jitter).after(failures, chance);
+        return new Backoff(initialMs, factor, maxMs, jitter).after(failures, chance, Ack.MAX_DELAY);
     }
 }
