@@ -2,6 +2,7 @@ package dev.lockstep.browse;
 
 import dev.lockstep.browse.DeliveryStatus.State;
 import dev.lockstep.browse.DeliveryStatusRepository.Pair;
+import dev.lockstep.browse.UnsettledPayloadRepository.UnsettledMessage;
 import dev.lockstep.cursor.Cursors;
 import dev.lockstep.group.AtWork;
 import dev.lockstep.group.Backlog;
@@ -82,6 +83,9 @@ public class UnsettledRepository extends PipelineRepository {
     @Inject
     private MatchRepository matches;
 
+    @Inject
+    private UnsettledPayloadRepository payloads;
+
     /** The states that can be listed, with their number in a row {@code b} of the backlog and their condition on an open message. */
     enum Kind {
         WAITING(State.WAITING, "b.unsettled - b.leased - b.retrying", "not " + IS_LEASED + " and not " + Retries.OF_OPEN_MESSAGE),
@@ -104,7 +108,7 @@ public class UnsettledRepository extends PipelineRepository {
      *
      * @param next the {@code after} of the next page; null if this is the last
      */
-    public record UnsettledList(List<DeliveryStatus> messages, @Nullable String next) {
+    public record UnsettledList(List<UnsettledMessage> messages, @Nullable String next) {
     }
 
     /** Where a page begins. */
@@ -138,13 +142,13 @@ public class UnsettledRepository extends PipelineRepository {
             long at = walk.through(range, range.partitionId() == start.partitionId() ? start.offset() : 0);
             if (walk.found.size() > limit) {
                 DeliveryStatus next = walk.found.get(limit);
-                return new UnsettledList(List.copyOf(walk.found.subList(0, limit)), Start.text(next.partitionId(), next.offset()));
+                return new UnsettledList(payloads.add(queue, walk.found.subList(0, limit)), Start.text(next.partitionId(), next.offset()));
             }
             if (at < range.end()) {
-                return new UnsettledList(walk.found, Start.text(range.partitionId(), at));
+                return new UnsettledList(payloads.add(queue, walk.found), Start.text(range.partitionId(), at));
             }
         }
-        return new UnsettledList(walk.found,
+        return new UnsettledList(payloads.add(queue, walk.found),
             places.count() < limit + 2 ? null : Start.text(places.list().get(limit + 1).get(0).partitionId() + 1, 0));
     }
 

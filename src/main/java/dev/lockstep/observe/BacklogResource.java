@@ -65,13 +65,14 @@ public class BacklogResource {
     }
 
     /**
-     * A queue as its slowest group sees it. Pops without a group that have only tried the queue out do not count.
+     * A queue. Each count of messages is the largest among its groups. Pops without a group that have only tried the queue out do not count.
      *
      * @param state the worst one of its groups: {@code stuck}, {@code retrying}, {@code behind}, {@code unread}, {@code paused},
      *     {@code stalled}, {@code ok} or {@code idle}
      * @param waiting messages that are neither settled nor leased
      * @param leased messages that a consumer has now
      * @param retrying those of the waiting ones that wait for another attempt
+     * @param ready the waiting ones that are not retrying
      * @param delayed messages that wait for the end of their delay, which no other number includes; counted up to 100,000
      * @param oldestAt when the first unsettled message was created; null without one
      * @param pushedPerMinute over the last five minutes, like {@code settledPerMinute}, the average of its groups
@@ -79,16 +80,16 @@ public class BacklogResource {
      */
     public record QueueBacklog(String queue, String namespace, String task, String state, long waiting, long leased, String oldestAt,
                                long deadLetters, double pushedPerMinute, double settledPerMinute, int[] pushed, int[] settled,
-                               List<GroupBacklog> groups, boolean ordered, long retrying, long delayed, boolean keepWithoutReaders) {
+                               List<GroupBacklog> groups, boolean ordered, long retrying, long delayed, boolean keepWithoutReaders,
+                               long ready) {
         private static QueueBacklog of(Queue queue, Instant now) {
-            GroupRow slowest = slowest(queue);
             return new QueueBacklog(queue.row().name(), queue.row().namespace(), queue.row().task(), Attention.state(queue, now).wireName(),
-                slowest == null ? 0 : slowest.unsettled() - slowest.leased(), slowest == null ? 0 : slowest.leased(),
+                most(queue, row -> row.unsettled() - row.leased()), most(queue, GroupRow::leased),
                 WireTime.millis(oldest(queue)), queue.deadLetters() == null ? 0 : queue.deadLetters().kept(), queue.pushed().perMinute(now),
                 queue.settled().perMinute(now), queue.pushed().last(MINUTES, now), queue.settled().last(MINUTES, now),
                 queue.groups().stream().filter(group -> group.row().group() != null).map(group -> GroupBacklog.of(queue, group, now))
-                    .toList(), queue.row().ordered(), slowest == null ? 0 : slowest.retrying(), queue.row().delayed(),
-                queue.row().keepWithoutReaders());
+                    .toList(), queue.row().ordered(), most(queue, GroupRow::retrying), queue.row().delayed(),
+                queue.row().keepWithoutReaders(), most(queue, row -> Math.max(0, row.unsettled() - row.leased() - row.retrying())));
         }
     }
 
@@ -215,13 +216,12 @@ public class BacklogResource {
         return queues.stream().mapToLong(count).sum();
     }
 
-    private static GroupRow slowest(Queue queue) {
-        return queue.counting().stream().map(Group::row).max(Comparator.comparingLong(GroupRow::unsettled)).orElse(null);
+    private static long most(Queue queue, ToLongFunction<GroupRow> count) {
+        return queue.counting().stream().map(Group::row).mapToLong(count).max().orElse(0);
     }
 
     private static long unsettled(Queue queue) {
-        GroupRow slowest = slowest(queue);
-        return slowest == null ? 0 : slowest.unsettled();
+        return most(queue, GroupRow::unsettled);
     }
 
     private static Instant oldest(Queue queue) {

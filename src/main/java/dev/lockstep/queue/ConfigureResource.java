@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.input.Booleans;
+import dev.lockstep.platform.input.Existence;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CallRights;
 import dev.lockstep.platform.security.CurrentCaller;
@@ -55,16 +56,18 @@ public class ConfigureResource {
     @POST
     @Audited
     @QueueFrom(Source.CODE)
-    public Response configure(@QueryParam("createOnly") String createOnly, @QueryParam("decrypt") String decrypt, byte[] body) {
-        boolean mustBeNew = Booleans.read("createOnly", createOnly, false);
+    public Response configure(@QueryParam("createOnly") String createOnly, @QueryParam("updateOnly") String updateOnly,
+                              @QueryParam("decrypt") String decrypt, byte[] body) {
+        Existence expected = Existence.of(Booleans.read("createOnly", createOnly, false), updateOnly);
         ConfigureRequest request = ConfigureRequest.parse(body, defaults.configured())
             .allowingDecryption(Booleans.read("decrypt", decrypt, false));
         CallRights rights = caller.rights();
-        boolean onlyLooks = !mustBeNew && !rights.has(Right.OPERATE, request.queue()) && rights.has(Right.OPTIONS, request.queue());
+        boolean onlyLooks = expected != Existence.ABSENT && !rights.has(Right.OPERATE, request.queue())
+            && rights.has(Right.OPTIONS, request.queue());
         Optional<Queue> asItIs = onlyLooks ? transactions.prepare(() -> service.findUnchanged(caller.get(), request)) : Optional.empty();
         Queue queue = asItIs.orElseGet(() -> {
             rights.require(Right.OPERATE, request.queue());
-            return transactions.retry(() -> service.configure(caller.get(), request, mustBeNew));
+            return transactions.retry(() -> service.configure(caller.get(), request, expected));
         });
         boolean lacksKey = queue.options().encryptionEnabled() && !cipher.isActive();
         OptionWarnings.ofQueue(request.options().keySet(), queue.options());

@@ -1,6 +1,7 @@
 package dev.lockstep.schedule;
 
 import dev.lockstep.platform.Names;
+import dev.lockstep.platform.input.Existence;
 import dev.lockstep.platform.security.CallRights;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.security.Right;
@@ -106,7 +107,8 @@ public class DeclarationService {
     private Schedule save(Caller caller, CallRights rights, Declaration declaration, String name) {
         ScheduleDefinition named = declaration.definition().named(name);
         String deployment = declaration.deployment();
-        return deployment == null ? service.put(caller, rights, named, true) : service.save(caller, rights, named, deployment, true);
+        return deployment == null ? service.put(caller, rights, named, Existence.ANY)
+            : service.save(caller, rights, named, deployment, Existence.ANY);
     }
 
     /** Returns the declared name, unless another running application has a job of that name. A renamed schedule keeps its new name. */

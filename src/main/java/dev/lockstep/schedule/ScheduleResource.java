@@ -8,6 +8,7 @@ import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.input.Booleans;
 import dev.lockstep.platform.input.Destructive;
+import dev.lockstep.platform.input.Existence;
 import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.json.RequestReader;
 import dev.lockstep.platform.rest.Parameters;
@@ -97,16 +98,17 @@ public class ScheduleResource {
         return found.view();
     }
 
-    /** Creates a schedule or, unless {@code replace} is false, replaces it. */
+    /** Creates a schedule unless {@code updateOnly} is true, or replaces it unless {@code replace} is false. */
     @PUT
     @Audited
     @Path("{name: [^/]+}")
     @RequiredLevel(AccessLevel.READ_WRITE)
     @QueueFrom(Source.CODE)
-    public ScheduleView put(@Encoded @PathParam("name") String name, @QueryParam("replace") String replace, byte[] body) {
+    public ScheduleView put(@Encoded @PathParam("name") String name, @QueryParam("replace") String replace,
+            @QueryParam("updateOnly") String updateOnly, byte[] body) {
         ScheduleDefinition definition = ScheduleDefinition.parse(Names.ofSegment(name), body);
-        boolean mayReplace = Booleans.read("replace", replace, true);
-        return transactions.retry(() -> service.put(caller.get(), caller.rights(), definition, mayReplace)).view();
+        Existence expected = Existence.of(!Booleans.read("replace", replace, true), updateOnly);
+        return transactions.retry(() -> service.put(caller.get(), caller.rights(), definition, expected)).view();
     }
 
     @DELETE

@@ -108,19 +108,20 @@ public class AuditFilter implements ContainerRequestFilter, ContainerResponseFil
             return;
         }
         LockWait.endChange();
+        JsonNode answer = JSON.valueToTree(response.getEntity());
         // by the response, because any body may have a field of this name
-        if (JSON.valueToTree(response.getEntity()).path("dryRun").asBoolean()) {
+        if (answer.path("dryRun").asBoolean()) {
             return;
         }
         UriInfo uri = request.getUriInfo();
         String query = uri.getRequestUri().getRawQuery();
         JsonNode body = body(request);
         String action = cut(request.getMethod() + " " + uri.getRequestUri().getRawPath());
-        String detail = cut((query == null ? "" : "?" + query + " ") + (body.isNull() ? "" : body));
+        String detail = cut(AuditDetail.of((query == null ? "" : "?" + query + " ") + (body.isNull() ? "" : body), answer).column());
         Caller by = caller.get();
         String address = (String) request.getProperty(ADDRESS);
         try {
-            String subject = cut(String.join(" / ", names(uri, body, response.getEntity())));
+            String subject = cut(String.join(" / ", names(uri, body, answer)));
             transactions.run(() -> entries.add(by, address, action, subject, status, detail));
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.WARNING, "an entry of the audit log could not be written: "
@@ -129,9 +130,9 @@ public class AuditFilter implements ContainerRequestFilter, ContainerResponseFil
     }
 
     /** The names in the response, the path, the query and the body. */
-    private static Set<String> names(UriInfo uri, JsonNode body, Object response) {
+    private static Set<String> names(UriInfo uri, JsonNode body, JsonNode response) {
         Set<String> names = new LinkedHashSet<>();
-        addNames(names, JSON.valueToTree(response));
+        addNames(names, response);
         boolean isNamed = !names.isEmpty();
         uri.getPathParameters(false).forEach((parameter, segments) -> segments.stream().filter(segment -> !isNamed || !IDS.contains(parameter))
             .map(Names::ofSegment).forEach(names::add));

@@ -1,5 +1,6 @@
 package dev.lockstep.platform.audit;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
@@ -52,13 +53,16 @@ public class AuditResource {
      * @param action the HTTP method and the path
      * @param subject the names in the request, null without any
      * @param detail the start of its query and body, without a payload; null without them
+     * @param count how many jobs, messages or dead letters it cancelled, deleted or replayed; absent for other changes
      */
     public record Entry(String id, String at, String author, String address, String action, String subject, int status,
-                        String detail) {
+                        String detail, @JsonInclude(JsonInclude.Include.NON_NULL) Long count) {
         static Entry of(AuditEntry entry, boolean showsFilters) {
-            String detail = entry.detail();
+            AuditDetail stored = AuditDetail.ofColumn(entry.detail());
+            String detail = stored.request().isEmpty() ? null : stored.request();
             return new Entry(Long.toString(entry.id()), WireTime.micros(entry.at()), entry.author(), entry.address(), entry.action(),
-                entry.subject(), entry.status(), showsFilters || detail == null ? detail : FILTER.matcher(detail).replaceFirst(SHOWN));
+                entry.subject(), entry.status(), showsFilters || detail == null ? detail : FILTER.matcher(detail).replaceFirst(SHOWN),
+                stored.count().isPresent() ? Long.valueOf(stored.count().getAsLong()) : null);
         }
     }
 

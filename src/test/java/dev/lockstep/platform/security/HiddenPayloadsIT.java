@@ -43,7 +43,8 @@ class HiddenPayloadsIT {
     private static final Set<String> WITH_PAYLOADS = Set.of("GET /api/v1/dlq", "GET /api/v1/kv/{ns}/{key}", "GET /api/v1/messages",
         "GET /api/v1/messages/{partitionId}/{transactionId}", "GET /api/v1/schedules", "GET /api/v1/schedules/{name}",
         "GET /api/v1/timers/{queue}/{timerKey}", "GET /api/v1/traces/by-name/{name}", "GET /api/v1/traces/{partitionId}/{transactionId}",
-        "POST /api/v1/resources/kv/list", "GET /api/v1/archive", "GET /api/v1/resources/queues/{queue}/delayed");
+        "POST /api/v1/resources/kv/list", "GET /api/v1/archive", "GET /api/v1/resources/queues/{queue}/delayed",
+        "GET /api/v1/resources/queues/{queue}/unsettled");
     /** These would be of no use without them. */
     private static final Set<String> REFUSED = Set.of("GET /api/v1/messages/search", "POST /api/v1/fetch", "POST /streams/v1/state/get",
         "GET /api/v1/dlq/export");
