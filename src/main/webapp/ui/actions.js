@@ -1,6 +1,6 @@
 // Everything that changes something goes through one dialog. It says before what will change, and afterwards what the server did.
 import { render } from './lib/lit-html.js'
-import { call, curl } from './api.js'
+import { ApiError, call, curl } from './api.js'
 import { dialog, openDialog } from './dialog.js'
 import { command, html, icon, nothing, refresh, repeat, tell } from './ui.js'
 
@@ -14,11 +14,14 @@ let asked = null
  * @param action.fields inputs: {name, label, value, type, options, hint, required, rows, when}; when says from the inputs whether to show it
  *   A field with a heading begins a group. One with units has a second value, <name>Unit
  * @param action.typed a name to type before anything is deleted
+ * @param action.below what is too long to stand before that field
  * @param action.count counts what will change, from the inputs; may call the server
  * @param action.awaitsCount whether the button stays disabled until the count is shown
  * @param action.button what the button says, and action.danger whether it is red; both may be computed from the inputs
  * @param action.dismiss what the other button says, if not Cancel
  * @param action.request the call: inputs => [method, path, body]
+ * @param action.about what the call must not bring back if it has been deleted, in words; the server says so with 404
+ * @param action.exists asks the server for that thing, if the call itself would create it
  * @param action.aboutRequest a remark below its curl command
  * @param action.told the server's answer in words
  */
@@ -53,6 +56,9 @@ async function count() {
 /** A question may be dismissed while its call runs. */
 const isShown = question => asked === question && dialog.open
 
+const explained = (e, { about }) => e.status === 0 ? 'The server did not respond, so the outcome is unknown. Check the current state on this page.'
+  : about && e.code === 'not_found' ? `Nothing changed: ${about} is gone. It has been deleted meanwhile.` : e.message
+
 async function send(event) {
   event.preventDefault()
   const current = asked
@@ -67,6 +73,7 @@ async function send(event) {
   Object.assign(current, { busy: true, error: null, warnings: [] })
   draw()
   try {
+    if (current.exists && !await current.exists()) throw new ApiError('gone', 404, 'not_found')
     const answer = await call(...request)
     const done = current.told(answer, current.values) ?? 'Done.'
     const warnings = answer?.warnings ?? []
@@ -79,7 +86,7 @@ async function send(event) {
     }
     current.then?.(answer, current.values)
   } catch (e) {
-    Object.assign(current, { busy: false, error: e.status === 0 ? 'The server did not respond, so the outcome is unknown. Check the current state on this page.' : e.message })
+    Object.assign(current, { busy: false, error: explained(e, current) })
     if (isShown(current)) drawRemarks()
     else tell(current.error, true)
   }
@@ -149,6 +156,7 @@ function draw() {
     ${asked.count ? html`<div class="counted" role="status">${counted ?? 'Counting…'}</div>` : nothing}
     ${typed ? html`<div class="field"><label for="typed">Type <b>${typed}</b> to confirm</label><input id="typed" autocomplete="off" @input=${e => { asked.confirmed = e.target.value === typed; draw() }}></div>` : nothing}
     ${remarks()}
+    ${asked.below ? html`<div class="text below">${asked.below}</div>` : nothing}
     <details><summary>Show as curl</summary>${example()}
       ${asked.aboutRequest ? html`<p class="soft">${asked.aboutRequest}</p>` : nothing}</details>
     <footer>${done ? html`<p role="status">${done}</p>` : nothing}

@@ -37,8 +37,8 @@ let turn = 0
 let timer = null
 let loading = null
 
-/** Loads the page's figures. A later call ends an earlier one. */
-async function load() {
+/** Loads the page's figures. A later call ends an earlier one. @param isPoll whether nothing but time has passed since the last one */
+async function load(isPoll = false) {
   clearTimeout(timer)
   loading?.abort()
   loading = new AbortController()
@@ -55,7 +55,7 @@ async function load() {
     if (mine !== turn) return
     if (!me.role || me.role === 'write-only') throw Object.assign(new Error(), { status: 401, rights: me.rights })
     state.me = me
-    const context = { path, query, get, me, post: (where, body) => call('POST', where, body, signal) }
+    const context = { path, query, get, me, isPoll, post: (where, body) => call('POST', where, body, signal) }
     const [verdict, data] = await Promise.all([page.hasAttention ? null : get('api/v1/attention?limit=1'), page.load(context, state.shown?.place === place ? state.data : null)])
     if (mine !== turn) return
     const attention = verdict ?? data.attention
@@ -77,7 +77,7 @@ async function load() {
     wait = Math.max(INTERVAL, (e.retryAfter ?? 0) * 1000)
     draw()
   }
-  if (state.live && !state.login && !document.hidden) timer = setTimeout(load, wait)
+  if (state.live && !state.login && !document.hidden) timer = setTimeout(load, wait, true)
 }
 
 function draw() {
@@ -212,7 +212,7 @@ function row(by) {
 }
 
 addEventListener('hashchange', () => { state.menu = false; state.error = null; draw(); load() })
-addEventListener('refresh', load)
+addEventListener('refresh', () => load())
 addEventListener('redraw', draw)
 document.addEventListener('visibilitychange', () => document.hidden ? clearTimeout(timer) : load())
 draw()

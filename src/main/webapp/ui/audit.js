@@ -1,6 +1,6 @@
 // Who did what.
 import { path } from './api.js'
-import { NO_GROUP } from './format.js'
+import { count, NO_GROUP } from './format.js'
 import { decoded, to } from './route.js'
 import { empty, heading, html, mark, nothing, repeat, when } from './ui.js'
 
@@ -19,6 +19,9 @@ const WORDS = [
   [/\/timers\//, 'Moved a timer'], [/\/system\/steps$/, 'Changed the recording of steps'], [/\/system\//, 'Changed a switch of the server']
 ]
 const words = action => WORDS.find(([pattern]) => pattern.test(action))?.[1] ?? 'Changed'
+/** How many things a request changed, if it counts them. */
+const amount = one => one.count === undefined ? nothing : html`<small class="amount">${count(one.count,
+  /\/(cancel-jobs$|jobs\/|delayed\/)/.test(one.action) ? 'job' : /\/v1\/(dlq|messages)/.test(one.action) ? 'dead letter' : 'message')}</small>`
 /** What an entry is about: a schedule, or the queue and what belongs to it. */
 function names({ action, subject }) {
   const schedule = /\/schedules\/([^/?]*)/.exec(action)
@@ -30,6 +33,6 @@ export const load = ({ get, query }) => get(path('api/v1/audit', { limit: LIMIT,
 export const view = ({ entries }, { query }) => html`${heading('Audit log')}
   ${entries.length ? html`<table class="rows"><thead><tr><th scope="col">What</th><th scope="col">Who</th><th scope="col">Result</th><th scope="col" class="n">When</th></tr></thead>
     <tbody>${repeat(entries, one => one.id, one => html`<tr data-row><th scope="row"><details><summary>${words(one.action)}${one.subject ? html` <b>${names(one)}</b>` : nothing}</summary><pre tabindex="0" aria-label="The request">${one.action}${one.detail ? `\n${one.detail}` : nothing}</pre></details></th>
-      <td class="w" data-label="Who">${one.author ?? html`<span class="soft">${one.address ?? 'no token'}</span>`}</td><td class="w" data-label="Result"><span class="state ${one.status < 400 ? 'good' : 'bad'}">${mark(one.status < 400 ? 'ok' : 'failed')}${one.status < 400 ? 'done' : `failed, ${one.status}`}</span></td><td class="n" data-label="When">${when(one.at)}</td></tr>`)}</tbody></table>
+      <td class="w" data-label="Who">${one.author ?? html`<span class="soft">${one.address ?? 'no token'}</span>`}</td><td class="w" data-label="Result"><span class="state ${one.status < 400 ? 'good' : 'bad'}">${mark(one.status < 400 ? 'ok' : 'failed')}${one.status < 400 ? 'done' : `failed, ${one.status}`}</span>${amount(one)}</td><td class="n" data-label="When">${when(one.at)}</td></tr>`)}</tbody></table>
     ${entries.length === LIMIT || query.before ? html`<nav class="pages" aria-label="Pagination">${query.before ? html`<a class="button" href=${to(['audit'])}>Newest</a>` : nothing}${entries.length === LIMIT ? html`<a class="button" href=${to(['audit'], { before: entries.at(-1).id })}>Older</a>` : nothing}</nav>` : nothing}`
     : empty('No changes recorded yet', 'Pauses, skips, replays, deletions and configuration appear here, with their author. Consumer activity is not audited.')}`

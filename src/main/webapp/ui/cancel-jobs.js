@@ -4,7 +4,7 @@ import { ask } from './actions.js'
 import { call, encode } from './api.js'
 import { dialog, openDialog } from './dialog.js'
 import { count, number } from './format.js'
-import { badge, hidden, html, icon, named, nothing, preview, redraw, refresh, tell } from './ui.js'
+import { badge, hidden, html, icon, named, nothing, openable, redraw, refresh, tell } from './ui.js'
 
 /**
  * The pages of one dry run or cancellation, added up.
@@ -70,10 +70,10 @@ const noneFound = counts => someStay(counts) ? html`No job can be cancelled with
 
 /** The first jobs of a dry run. A node of an earlier release names none. @param {Counts} counts @param {object} me */
 const firstJobs = ({ preview: jobs, cancelled }, me) => jobs.length ? html`
-  ${jobs.length < cancelled ? html`<p>The first ${number(jobs.length)}:</p>` : nothing}
+  <p>${jobs.length < cancelled ? `The first ${number(jobs.length)}` : 'What will be cancelled'}:</p>
   <ul class="matches" aria-label="Jobs that will be cancelled">${jobs.map(job => html`<li><span class="code">${named(job.transactionId)}</span>
     ${job.partition === 'Default' ? nothing : html`<span class="soft">in ${named(job.partition)}</span>`}
-    ${job.payloadAvailable ? preview(job) : hidden(me)}</li>`)}</ul>` : nothing
+    ${job.payloadAvailable ? openable(job) : hidden(me)}</li>`)}</ul>` : nothing
 
 /** Asks for a filter, and counts its jobs. @param {string} queue @param {boolean} isPaused @param {object} me */
 export function cancelJobs(queue, isPaused, me) {
@@ -122,11 +122,12 @@ function confirmCount(counted, isPaused, me) {
   ask({
     title: html`Cancel ${count(cancelled, 'job')} of ${named(queue)}?`, danger: true, typed: String(cancelled),
     button: `Cancel ${count(cancelled, 'job')}`, dismiss: 'Keep them',
-    text: html`<p id="confirmed-filter"><code>${where}</code></p>${firstJobs(counted, me)}
+    text: html`<p id="confirmed-filter" tabindex="0"><code>${where}</code></p>
       <p>No group gets these jobs any more, and they do not become dead letters. Matching jobs that were pushed since the count are
         cancelled too. This cannot be undone. You can stop at any time; closing this tab stops it too.</p>
-      ${isPaused ? nothing : html`<p class="warn">The queue is not paused, so its consumers may take some of them first.</p>`}
-      ${someStay(others) ? html`<p>Jobs that do not match stay, and so do these:</p>${staying(others)}` : nothing}`,
+      ${isPaused ? nothing : html`<p class="warn">The queue is not paused, so its consumers may take some of them first.</p>`}`,
+    below: html`${someStay(others) ? html`<p>Jobs that do not match stay, and so do these:</p>${staying(others)}` : nothing}
+      ${firstJobs(counted, me)}`,
     request: () => requestOf(run),
     aboutRequest: 'This call cancels one page. Repeat it with "next" of its answer as "after", until there is no "next".',
     told: page => {

@@ -1,5 +1,6 @@
 // The dialog that pushes a message.
 import { ask } from './actions.js'
+import { call, encode } from './api.js'
 import { durationField, durationOf } from './durations.js'
 import { editable, textOf } from './json-text.js'
 import { html, named } from './ui.js'
@@ -32,6 +33,7 @@ const told = ([{ status, offset, error }]) => status !== 'queued' ? `The server 
   : offset == null ? 'Pushed. It is delayed.' : `Pushed at offset ${offset}.`
 
 const dialog = (title, text, queue, like, payload, isWork) => ask({ title, text, button: 'Push', fields: fields(like, payload, isWork), told,
+  about: 'the queue', exists: () => call('GET', `api/v1/resources/queues/${encode(queue)}/delayed?limit=1`),
   request: values => ['POST', 'api/v1/push', { items: [item(queue, values, payload, isWork)] }] })
 
 /** @param isWork whether priorities count */

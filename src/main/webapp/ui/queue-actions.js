@@ -45,7 +45,7 @@ export const remove = name => ask({
 })
 
 export const retain = name => ask({
-  title: html`Delete settled messages of ${named(name)}?`, button: 'Turn retention on',
+  title: html`Delete settled messages of ${named(name)}?`, button: 'Turn retention on', about: 'the queue',
   text: 'A message is deleted at this age if all groups have settled it. This includes existing messages, which cannot be read again '
     + 'afterwards. Waiting messages and dead letters are kept.',
   fields: [durationField({ name: 'age', label: 'Age', value: WEEK })],
@@ -54,7 +54,7 @@ export const retain = name => ask({
     if (!completedRetentionSeconds) throw new Error('age must be more than 0')
     // a retentionSeconds that has had no effect so far would begin to delete messages that wait
     const options = { retentionEnabled: true, completedRetentionSeconds, retentionSeconds: 0 }
-    return ['POST', 'api/v1/configure', { queue: name, options }]
+    return ['POST', 'api/v1/configure?updateOnly=true', { queue: name, options }]
   },
   told: ({ options }) => `Settled messages are deleted after ${durationText(options.completedRetentionSeconds)}.`
 })

@@ -1,5 +1,6 @@
 // The options of a queue, to read and to change.
 import { ask, initialValues } from './actions.js'
+import { path } from './api.js'
 import { backoffFields, backoffOf, backoffText } from './backoff.js'
 import { durationField, durationOf, durationText } from './durations.js'
 import { bytes, count } from './format.js'
@@ -78,11 +79,12 @@ function configure(queue) {
   ask({
     title: html`Configure ${named(queue.name)}`, text: 'Only what you change is sent. Consumers need no restart.',
     button: values => decrypts(values) ? 'Save and stop encrypting' : 'Save', danger: decrypts,
-    fields: fieldsOf(queue),
+    fields: fieldsOf(queue), about: 'the queue',
     request: values => {
       const before = Object.fromEntries(read(initialValues(fieldsOf(saved))))
       const changed = read(values).filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(before[name]))
-      return ['POST', `api/v1/configure${decrypts(values) ? '?decrypt=true' : ''}`, { queue: queue.name, options: Object.fromEntries(changed) }]
+      return ['POST', path('api/v1/configure', { updateOnly: true, decrypt: decrypts(values) || null }),
+        { queue: queue.name, options: Object.fromEntries(changed) }]
     },
     told: () => 'Saved.',
     // the dialog stays open after a warning

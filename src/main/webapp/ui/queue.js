@@ -1,6 +1,6 @@
 // One queue: its messages by state, who reads it, where it waits, what is in it, how it is set up.
 import { ask } from './actions.js'
-import { encode, now, path } from './api.js'
+import { call, encode, now, path } from './api.js'
 import { cancelJobs, cancellation, isCancelling } from './cancel-jobs.js'
 import { consumers } from './consumers.js'
 import { age, byName, capped, compact, count, duration, group, moment, number } from './format.js'
@@ -12,7 +12,7 @@ import { purge, remove } from './queue-actions.js'
 import { optionsOf } from './queue-options.js'
 import { figuresOf } from './queues.js'
 import { filter, to } from './route.js'
-import { about, byState, chosenGroup, countOf, linkTo, loadStates, STATES } from './states.js'
+import { about, byState, chosenGroup, countOf, linkTo, loadStates, STATES, statesOf } from './states.js'
 import { badge, cell, empty, facts, heading, html, icon, mark, named, nothing, pages, preview, refresh, repeat, section, when } from './ui.js'
 import { kindOf } from './work.js'
 
@@ -21,27 +21,29 @@ const LIMIT = 25
 const ATTENTION = ['stuck', 'retrying', 'dead_letters', 'blocks_retention']
 const TABS = { partitions: 'Partitions', messages: 'Messages', options: 'Options' }
 
-/** What the search for a text has found so far. The page does not repeat it by itself, because it reads many messages. */
+/** What the search for a text has found so far. A poll does not repeat it, because it reads many messages. */
 let search = null
 
+const keyOf = (name, query) => JSON.stringify([name, query.text, query.all])
+
 async function find(get, name, query) {
-  const asked = { queue: name, text: query.text, from: query.all ? null : new Date(now() - 3_600_000).toISOString() }
-  const key = JSON.stringify([name, query.text, query.all])
-  if (search?.key === key && !search.goOn) return
-  const before = search?.key === key ? search : { messages: [], searched: 0, encrypted: 0, from: asked.from }
-  if (search) search.goOn = false
-  const answer = await get(path('api/v1/messages/search', { ...asked, from: before.from, after: before.next, states: true }))
-  search = { key, messages: [...before.messages, ...withStates(answer)], searched: before.searched + answer.searched, encrypted: before.encrypted + answer.encrypted,
-    until: answer.until ?? before.until, next: answer.next, from: before.from }
-  // the page becomes shorter or longer, and what was found must stay in sight
-  if (!before.searched) requestAnimationFrame(() => document.querySelector('.tabs')?.scrollIntoView())
+  const key = keyOf(name, query)
+  if (search?.key === key && !search.goOn) return search
+  const before = search?.key === key ? search
+    : { messages: [], searched: 0, encrypted: 0, at: now(), from: query.all ? null : new Date(now() - 3_600_000).toISOString() }
+  before.goOn = false
+  const answer = await get(path('api/v1/messages/search', { queue: name, text: query.text, from: before.from, after: before.next, states: true }))
+  search = { ...before, key, messages: [...before.messages, ...withStates(answer)], searched: before.searched + answer.searched,
+    encrypted: before.encrypted + answer.encrypted, until: answer.until ?? before.until, next: answer.next }
+  return search
 }
 
 /** Messages, each with the state that it has if the filters of the groups are considered. */
 const withStates = ({ messages: rows, states }) => rows.map((one, i) => ({ ...one, state: states?.[i] }))
 export const listed = async (get, asked) => withStates(await get(path('api/v1/messages', { ...asked, states: true })))
 
-export async function load({ get, me, path: [, name], query }) {
+export async function load({ get, me, path: [, name], query, isPoll }, before) {
+  if (!isPoll && !search?.goOn) search = null
   const [states, workers, backlogs, verdict, known] = await Promise.all([loadStates({ get, query }, name), get(path('api/v1/workers', { queue: name })),
     figuresOf(get, name), get(path('api/v1/attention', { queue: name })), get('api/v1/pauses')])
   const pauses = known.pauses.filter(one => one.queue === name)
@@ -50,8 +52,10 @@ export async function load({ get, me, path: [, name], query }) {
   const kind = figures ?? (await get(`api/v1/resources/queues/${encode(name)}`)).options
   const data = { states, workers, kind, verdict, figures, capturedAt: backlogs.capturedAt, pauses, history: await loadHistory({ get, query }, name) }
   if (query.tab === 'messages' && query.text && me.mayReadPayloads) {
-    await find(get, name, query)
-    data.messages = search.messages
+    data.search = await find(get, name, query)
+    data.messages = data.search.messages
+    // the page becomes shorter or longer, and what was found must stay in sight
+    if (before?.search?.key !== data.search.key) requestAnimationFrame(() => document.querySelector('.tabs')?.scrollIntoView())
   } else if (query.tab === 'messages') {
     data.messages = await listed(get, { queue: name, status: query.status, from: query.all ? '2000-01-01T00:00:00Z' : null, limit: LIMIT, offset: query.offset })
   } else if (query.tab === 'options') {
@@ -75,6 +79,8 @@ export const seek = (queue, consumerGroup, partition, waiting) => ask({
   button: ({ where }) => where === 'end' ? `Skip ${count(waiting, 'message')}` : 'Change position', danger: ({ where }) => where === 'end',
   fields: [{ name: 'where', label: 'Continue at', options: [['', 'Choose…'], ['time', 'the first message since a time'], ['end', 'the end: skip all waiting messages']] },
     { name: 'time', label: 'Time', type: 'datetime-local', when: ({ where }) => where === 'time' }],
+  about: partition === undefined ? 'the group or what it reads' : 'the group or the partition',
+  exists: async () => (await statesOf(where => call('GET', where), queue)).groups.some(one => one.consumerGroup === consumerGroup),
   count: ({ where }) => ABOUT_POSITION[where](waiting),
   request: ({ where, time }) => {
     if (!where) throw new Error('Choose where the group continues.')
@@ -127,18 +133,33 @@ export const messages = (rows, ofQueue, blocking = []) => html`<table class="row
     ${cell('State', blocking.includes(one.offset) ? badge('failed', 'blocks') : status(one, rows), 'w')}${ofQueue ? cell('Partition', html`<a href=${to(['partitions', one.partitionId])}>${named(one.partition)}</a>`, 'place') : nothing}${cell('Offset', number(one.offset))}${cell('Pushed', when(one.createdAt))}</tr>`)}</tbody></table>`
 
 /** How far the search came, and how to go on. */
-const reach = ({ searched, encrypted, until, next }) => html`<p class="reach soft" role="status">Searched ${count(searched, 'message')}${until ? html`, back to ${moment(until)}` : nothing}${next ? '' : ': that is all'}.
+const reach = ({ searched, encrypted, at, from, until, next }) => html`<p class="reach soft" role="status">Searched ${count(searched, 'message')} at ${moment(at)}${next
+    ? until ? `, back to ${moment(until)}` : '' : `: all that are kept${from ? ` and were pushed since ${moment(from)}` : ''}`}.
   ${encrypted ? `${count(encrypted, 'payload is', 'payloads are')} stored encrypted and cannot be searched. ` : nothing}
-  ${next ? html`<button @click=${() => { search.goOn = true; refresh() }}>Search on</button>` : nothing}</p>`
+  ${next ? html`<button @click=${searchOn}>Search on</button>` : from ? html`<button @click=${() => filter({ all: 1 })}>Search older messages</button>` : nothing}</p>`
+
+function searchOn() {
+  if (search) search.goOn = true
+  refresh()
+}
+
+const found = (result, text) => html`${result.messages.length ? messages(result.messages, true)
+  : empty(result.next ? 'Nothing found yet' : result.from ? 'Nothing found in the last hour' : 'Nothing found',
+    html`No payload among these has “${text}”. The search is case-sensitive.`)}${reach(result)}`
+
+const latest = (rows, query, name) => html`${rows.length ? messages(rows, true)
+  : empty('No messages here', query.all ? 'None match, or retention deleted them.' : html`None in the last hour. <button @click=${() => filter({ all: 1 })}>Show all</button>`)}
+  ${pages({ offset: Number(query.offset ?? 0), limit: LIMIT, shown: rows.length }, offset => to(['queues', name], { ...query, offset }))}`
 
 function browse(data, query, name, me) {
   const text = me.mayReadPayloads ? query.text : null
-  return html`<div class="filters">${!me.mayReadPayloads ? nothing : html`<label class="search">${icon('search')}<input type="search" aria-label="Text in the payload" placeholder="Text in the payload, press Enter" spellcheck="false" .value=${query.text ?? ''} @change=${event => filter({ text: event.target.value, status: null, offset: null })}></label>`}
+  return html`<div class="filters">${!me.mayReadPayloads ? nothing : html`<label class="search">${icon('search')}<input type="search" aria-label="Text in the payload" placeholder="Text in the payload, press Enter" spellcheck="false" .value=${query.text ?? ''} @change=${event => filter({ text: event.target.value, status: null, offset: null })}
+        @keydown=${event => { if (event.key === 'Enter' && event.target.value === text) refresh() }}></label>`}
       ${text ? nothing : html`<label>State <select @change=${event => filter({ status: event.target.value, offset: null })}>
       ${[['', 'all'], ['pending', 'waiting or retrying'], ['processing', 'running'], ['completed', 'finished, no dead letter'], ['dead_letter', 'dead letters']].map(([key, label]) => html`<option value=${key} ?selected=${key === (query.status ?? '')}>${label}</option>`)}</select></label>`}
-      <label>Pushed <select @change=${event => filter({ all: event.target.value, offset: null })}><option value="" ?selected=${!query.all}>in the last hour</option><option value="1" ?selected=${query.all}>at any time</option></select></label></div>
-    ${data.messages.length ? messages(data.messages, true) : text ? empty(search?.next ? 'Nothing found yet' : 'Nothing found', html`No payload among these has “${query.text}”. The search is case-sensitive.`) : empty('No messages here', query.all ? 'None match, or retention deleted them.' : html`None in the last hour. <button @click=${() => filter({ all: 1 })}>Show all</button>`)}
-    ${text ? reach(search) : pages({ offset: Number(query.offset ?? 0), limit: LIMIT, shown: data.messages.length }, offset => to(['queues', name], { ...query, offset }))}`
+      <label>Pushed <select @change=${event => filter({ all: event.target.value, offset: null })}><option value="" .selected=${!query.all}>in the last hour</option><option value="1" .selected=${Boolean(query.all)}>at any time</option></select></label></div>
+    ${data.search?.key !== (text ? keyOf(name, query) : undefined) ? html`<p class="soft">Loading…</p>`
+      : text ? found(data.search, text) : latest(data.messages, query, name)}`
 }
 
 export function view(data, { path: [, name], query, me }) {

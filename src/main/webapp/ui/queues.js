@@ -22,6 +22,9 @@ export const figuresOf = (get, queue) => get(path('api/v1/resources/backlogs', {
 /** The server counts delayed messages up to this number. */
 const MAX_COUNTED = 100_000
 
+/** The most messages that wait for one group. A node of 1.9.0 tells only those of the slowest. */
+export const waiting = queue => queue.ready ?? queue.waiting - queue.retrying
+
 const besides = queue => [['retrying', ''], ['delayed', queue.delayed >= MAX_COUNTED ? '+' : '']].filter(([state]) => queue[state])
   .map(([state, more]) => html`<small><a href=${to(['queues', queue.queue], { state })}>${compact(queue[state])}${more} ${state}</a></small>`)
 
@@ -30,7 +33,7 @@ export const table = (queues, capturedAt) => html`<table class="rows queues"><th
   <tbody>${repeat(queues, queue => queue.queue, queue => html`<tr data-row>
     <th scope="row"><a href=${to(['queues', queue.queue])}>${named(queue.queue)}</a> ${kindOf(queue)}<small>${queue.groups.map(one => group(one.consumerGroup)).join(', ') || nothing}</small></th>
     ${cell('State', badge(queue.state), 'w')}
-    ${cell('Waiting', html`${compact(queue.waiting - queue.retrying)}${besides(queue)}`, queue.waiting > queue.retrying ? 'n' : 'n soft')}${cell('Oldest', age(queue.oldestAt, capturedAt), queue.oldestAt ? 'n' : 'n soft')}
+    ${cell('Waiting', html`${compact(waiting(queue))}${besides(queue)}`, waiting(queue) ? 'n' : 'n soft')}${cell('Oldest', age(queue.oldestAt, capturedAt), queue.oldestAt ? 'n' : 'n soft')}
     ${cell('In / min', number(queue.pushedPerMinute), queue.pushedPerMinute ? 'n' : 'n soft')}${cell('Out / min', number(queue.settledPerMinute), queue.settledPerMinute ? 'n' : 'n soft')}
     ${cell('30 minutes', sparkline(queue.pushed, queue.settled), 'graph')}
     ${cell('Dead letters', queue.deadLetters ? html`<a href=${to(['dead-letters'], { queue: queue.queue })}>${capped(queue.deadLetters)}</a>` : 0, queue.deadLetters ? 'n' : 'n soft')}</tr>`)}</tbody></table>`

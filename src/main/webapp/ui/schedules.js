@@ -1,7 +1,8 @@
 // What is pushed again and again.
 import { ask } from './actions.js'
 import { encode, now, path } from './api.js'
-import { duration, group, moment, NO_GROUP, number, relative } from './format.js'
+import { durationText } from './durations.js'
+import { group, moment, NO_GROUP, number, relative } from './format.js'
 import { editable, textOf } from './json-text.js'
 import { to } from './route.js'
 import { badge, cell, empty, heading, html, icon, mark, named, nothing, repeat, when } from './ui.js'
@@ -56,7 +57,7 @@ const byCron = values => values.kind === 'cron'
  */
 const edit = (one, own = one?.name, stored = editable(one ? textOf(one, 'payload') : '{}')) => ask({
   title: one ? html`Change ${named(one.name)}?` : 'New schedule', button: values => one || values.name === own ? 'Change' : 'Create',
-  told: answer => `Saved: ${answer.description}. ${next(answer)}`, then: answer => { own = answer.name },
+  told: answer => `Saved: ${answer.description}. ${next(answer)}`, then: answer => { own = answer.name }, about: 'the schedule',
   text: one?.declaredInCode ? 'The code of an application declares it. The next deployment undoes your change.' : '',
   fields: [
     ...one ? [] : [{ name: 'name', label: 'Name', required: true }],
@@ -71,7 +72,7 @@ const edit = (one, own = one?.name, stored = editable(one ? textOf(one, 'payload
     { name: 'consumerGroup', when: values => !values.overlap, label: 'Group that settles it', value: one && one.consumerGroup !== NO_GROUP ? one.consumerGroup : '' },
     { name: 'missed', required: true, label: 'Missed runs to catch up after downtime', type: 'number', min: 0, value: one?.missed ?? 1 }
   ],
-  request: values => ['PUT', path(address(one?.name ?? values.name), { replace: one || values.name === own ? null : false }), {
+  request: values => ['PUT', path(address(one?.name ?? values.name), one || values.name === own ? { updateOnly: true } : { replace: false }), {
     ...!byCron(values) ? { everySeconds: Number(values.everySeconds) } : { cron: values.cron, timeZone: values.timeZone },
     queue: values.queue, partition: values.partition, payload: stored.read(values.payload), headers: one?.headers, overlap: values.overlap,
     ...!values.overlap && values.consumerGroup && { consumerGroup: values.consumerGroup }, missed: Number(values.missed),
@@ -81,7 +82,7 @@ const edit = (one, own = one?.name, stored = editable(one ? textOf(one, 'payload
 
 export const create = () => edit(null)
 
-const timing = one => one.cron ? html`${one.description}<small><span class="code">${one.cron}</span> ${one.timeZone}</small>` : `every ${duration(one.everySeconds)}`
+const timing = one => one.cron ? html`${one.description}<small><span class="code">${one.cron}</span> ${one.timeZone}</small>` : `every ${durationText(one.everySeconds).replace(/^1 /, '')}`
 const runs = one => one.paused ? badge('paused') : !one.nextRuns.length ? html`<span class="soft">none</span>`
   : html`<details class="runs"><summary>${when(one.nextRuns[0])}</summary>${one.nextRuns.map(run => html`<small>${moment(run)}</small>`)}</details>`
 

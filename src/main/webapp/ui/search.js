@@ -6,6 +6,7 @@ import { compact, group } from './format.js'
 import { pause, resume, subject } from './pauses.js'
 import { push } from './push.js'
 import { remove } from './queue-actions.js'
+import { waiting } from './queues.js'
 import { route, to } from './route.js'
 import { create } from './schedules.js'
 import { html, icon, named, nothing } from './ui.js'
@@ -14,22 +15,40 @@ const PLACES = { Overview: '#/', Queues: '#/queues', 'Dead letters': '#/dead-let
   Storage: '#/storage', 'Audit log': '#/audit' }
 const DELAY = 150
 const LIMIT = 8
+/** The server finds so many of each kind. */
+const MAX_FOUND = 20
 let state
 
-const waits = queue => queue.waiting > queue.retrying ? `${compact(queue.waiting - queue.retrying)} waiting` : nothing
+const waits = queue => waiting(queue) ? `${compact(waiting(queue))} waiting` : nothing
+
+/** The start of a list. The dialog says so if there is more. */
+function first(items, total, what, advice = 'Type more of the name.') {
+  if (total > LIMIT) state.cut = `Only ${LIMIT} of ${compact(total)} ${what} are listed. ${advice}`
+  return items.slice(0, LIMIT)
+}
+
+async function urgentQueues(signal) {
+  const { queues, total } = await call('GET', path('api/v1/resources/backlogs', { limit: LIMIT }), undefined, signal)
+  return first(queues, total, 'queues', 'To search the messages of another, open it first.')
+}
+
+async function pausesOf(text, signal) {
+  const all = (await call('GET', 'api/v1/pauses', undefined, signal)).pauses.filter(one => one.queue.toLowerCase().includes(text.toLowerCase()))
+  return first(all, all.length, 'pauses').map(one => ({ icon: 'play', name: html`Resume ${subject(one)}…`, run: () => resume(one) }))
+}
+
 const ofQueues = (name, icon, run) => async (text, signal) => {
-  const ask = async query => (await call('GET', path('api/v1/resources/backlogs', query), undefined, signal)).queues
+  const ask = query => call('GET', path('api/v1/resources/backlogs', query), undefined, signal)
   // a search also finds names of groups, and shows the most urgent queue first
-  const [exact, some] = await Promise.all([text ? ask({ queue: text }) : [], ask({ search: text, limit: LIMIT })])
-  return [...exact, ...some.filter(one => one.queue !== text)].slice(0, LIMIT)
+  const [exact, some] = await Promise.all([text ? ask({ queue: text }) : { queues: [] }, ask({ search: text, limit: LIMIT })])
+  return first([...exact.queues, ...some.queues.filter(one => one.queue !== text)], some.total, 'queues')
     .map(queue => ({ icon, name: html`${name} ${named(queue.queue)}…`, about: waits(queue), run: () => run(queue) }))
 }
 
 /** Commands that want a name: the word that begins them, what they do, who may, and what it finds for a part of a name. */
 const VERBS = [
-  { word: 'pause', name: 'Pause a queue', icon: 'pause', may: me => me.mayOperate, find: ofQueues('Pause', 'pause', queue => pause({ queue: queue.queue }, queue.waiting - queue.retrying)) },
-  { word: 'resume', name: 'Resume a queue', icon: 'play', may: me => me.mayOperate, find: async (text, signal) => (await call('GET', 'api/v1/pauses', undefined, signal)).pauses
-    .filter(one => one.queue.toLowerCase().includes(text.toLowerCase())).slice(0, LIMIT).map(one => ({ icon: 'play', name: html`Resume ${subject(one)}…`, run: () => resume(one) })) },
+  { word: 'pause', name: 'Pause a queue', icon: 'pause', may: me => me.mayOperate, find: ofQueues('Pause', 'pause', queue => pause({ queue: queue.queue }, waiting(queue))) },
+  { word: 'resume', name: 'Resume a queue', icon: 'play', may: me => me.mayOperate, find: pausesOf },
   { word: 'push', name: 'Push a message', icon: 'right', may: me => me.mayOperate, find: ofQueues('Push a message to', 'right', queue => push(queue.queue, queue.ordered === false)) },
   { word: 'delete', name: 'Delete a queue', icon: 'close', may: me => me.mayAdminister, find: ofQueues('Delete', 'close', queue => remove(queue.queue)) }
 ]
@@ -51,7 +70,7 @@ export function open(me, commands) {
 /** Where a text may be that nothing has in its name: in the messages of the open queue, or of those that need attention most. */
 async function elsewhere(text, signal) {
   const { path: [page, open] } = route()
-  const names = page === 'queues' && open !== undefined ? [open] : (await call('GET', path('api/v1/resources/backlogs', { limit: LIMIT }), undefined, signal)).queues.map(one => one.queue)
+  const names = page === 'queues' && open !== undefined ? [open] : (await urgentQueues(signal)).map(one => one.queue)
   return names.map(name => ({ icon: 'search', name: html`Search the messages of ${named(name)}`, about: 'payloads', link: to(['queues', name], { tab: 'messages', text }) }))
 }
 
@@ -67,7 +86,7 @@ async function type(text) {
   const [word, ...rest] = asked.split(/\s+/)
   const verb = VERBS.find(one => one.word === word.toLowerCase() && may(one))
   // Enter must not choose what an earlier text has found
-  Object.assign(state, { text, at: 0, verb, found: null, acts: [], offers: [], isUnknown: false, waits: Boolean(asked) })
+  Object.assign(state, { text, at: 0, verb, found: null, acts: [], offers: [], cut: null, isUnknown: false, waits: Boolean(asked) })
   draw()
   await new Promise(done => setTimeout(done, DELAY))
   if (signal.aborted) return
@@ -138,6 +157,8 @@ function draw() {
       placeholder="A name, an id, or a command" @input=${event => type(event.target.value)} @keydown=${event => press(event, all)}></label>
     ${state.error ? html`<p class="problem" role="alert">${state.error}</p>` : nothing}
     <ul id="found" role="listbox" aria-label="Results">${all.map((one, i) => html`<li id="found-${i}" role="option" aria-selected=${i === state.at} @click=${() => choose(one)}>${icon(one.icon)}<b>${one.name}</b><span>${one.about ?? nothing}</span></li>`)}</ul>
+    ${state.cut ? html`<p class="soft cut">${state.cut}</p>` : Object.values(state.found ?? {}).some(kind => kind?.length >= MAX_FOUND)
+      ? html`<p class="soft cut">At most ${MAX_FOUND} of each kind are listed, so there may be more.</p>` : nothing}
     ${state.found && state.found.complete === false ? html`<p class="soft">The search ran out of time, so there may be more.</p>` : nothing}
     ${all.length && !state.isUnknown || state.waits ? nothing : html`<p class="soft">Nothing has “${state.text}” in its name or id.</p>`}</div>`, dialog)
 }

@@ -5,7 +5,7 @@ import { cancelJob } from './cancel-job.js'
 import { replay } from './dead-letters.js'
 import { group, number, relative } from './format.js'
 import { to } from './route.js'
-import { cell, html, named, nothing, preview, repeat, when } from './ui.js'
+import { cell, html, named, nothing, openable, repeat, when } from './ui.js'
 import { control, skipOpen } from './work.js'
 
 const USUAL_PRIORITY = 4
@@ -63,10 +63,10 @@ const place = (rows, isWork) => [
 ]
 
 const link = one => html`<a class="code" href=${to(['messages', one.partitionId, one.transactionId], { offset: one.offset })}
-  >${named(one.transactionId)}</a>`
+  >${named(one.transactionId)}</a>${openable(one)}`
 const error = text => text ? html`<span class="error" title=${text}>${text}</span>` : html`<span class="soft">none</span>`
 
-export const delayedList = (queue, rows, me, isWork) => table(rows, one => one.id, one => html`${code(one)}${preview(one)}`,
+export const delayedList = (queue, rows, me, isWork) => table(rows, one => one.id, one => html`${code(one)}${openable(one)}`,
   [...place(rows, isWork), ['Due', 'n', one => when(one.dueAt)]],
   one => me.mayOperate ? html`${button('Run now', () => run(queue, one))}${button('Cancel', () => cancel(queue, one))}` : nothing)
 

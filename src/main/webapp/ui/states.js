@@ -17,11 +17,11 @@ export const STATES = {
 
 const unsettled = one => one.waiting + one.running + one.retrying
 
-/** The group of the address, or else the slowest. Pops without a group count only where no group reads. */
+/** The group of the address, or else the slowest; of two such, that with more waiting. Pops without a group count only where no group reads. */
 export function chosenGroup({ groups }, query = {}) {
   const named = groups.filter(one => one.consumerGroup !== NO_GROUP)
   return groups.find(one => one.consumerGroup === query.group)
-    ?? (named.length ? named : groups).reduce((slowest, one) => unsettled(one) > unsettled(slowest) ? one : slowest)
+    ?? (named.length ? named : groups).reduce((slowest, one) => (unsettled(one) - unsettled(slowest) || one.waiting - slowest.waiting) > 0 ? one : slowest)
 }
 
 export const statesOf = (get, queue) => get(`api/v1/resources/queues/${encode(queue)}/states`)

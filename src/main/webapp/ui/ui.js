@@ -74,6 +74,9 @@ export function preview(of, name) {
   const text = compacted(textOf(of, name))
   return html`<small class="code">${text.length > 200 ? `${text.slice(0, 200)}…` : text}</small>`
 }
+/** The same, and a click shows all of it. */
+export const openable = of => textOf(of) === undefined ? nothing
+  : html`<details class="openable"><summary>${preview(of)}</summary>${payload(textOf(of))}</details>`
 /** Stands where a payload would be. */
 export const hidden = me => html`<p class="hidden-payload">${icon('lock')}${me.mayReadPayloads ? 'This payload cannot be shown.' : 'Payloads and values are hidden from your role.'}</p>`
 
