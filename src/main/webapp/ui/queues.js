@@ -25,8 +25,11 @@ const MAX_COUNTED = 100_000
 /** The most messages that wait for one group. A node of 1.9.0 tells only those of the slowest. */
 export const waiting = queue => queue.ready ?? queue.waiting - queue.retrying
 
+const mostRetrying = queue => queue.groups.find(one => one.retrying === queue.retrying)?.consumerGroup
+
 const besides = queue => [['retrying', ''], ['delayed', queue.delayed >= MAX_COUNTED ? '+' : '']].filter(([state]) => queue[state])
-  .map(([state, more]) => html`<small><a href=${to(['queues', queue.queue], { state })}>${compact(queue[state])}${more} ${state}</a></small>`)
+  .map(([state, more]) => html`<small><a href=${to(['queues', queue.queue], { state, group: state === 'retrying' ? mostRetrying(queue) : null })}
+    >${compact(queue[state])}${more} ${state}</a></small>`)
 
 export const table = (queues, capturedAt) => html`<table class="rows queues"><thead><tr><th scope="col">Queue</th><th scope="col">State</th><th scope="col" class="n">Waiting</th><th scope="col" class="n">Oldest</th>
     <th scope="col" class="n">In / min</th><th scope="col" class="n">Out / min</th><th scope="col" class="graph">30 minutes</th><th scope="col" class="n">Dead letters</th></tr></thead>

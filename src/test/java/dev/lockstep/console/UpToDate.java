@@ -67,6 +67,7 @@ interface UpToDate {
         browser.open("#/queues/" + queue.name() + "?tab=messages&text=ada");
         browser.awaitText(".empty", "Nothing found in the last hour");
         browser.awaitText(".reach", "pushed since");
+        browser.picture("search-empty-phone-light");
         browser.look("search-empty");
         browser.press("Search older messages");
         awaitHits(1);
@@ -196,5 +197,9 @@ interface UpToDate {
         browser().open("#/queues?search=" + queue.name());
         assertEquals(fails ? "3\n3 retrying" : "3", browser().await("[data-label=Waiting]").getText());
         browser().look("queues-waiting");
+        if (fails) {
+            browser().await("[data-label=Waiting] a").click();
+            browser().await(".jobs .failure[data-label]");
+        }
     }
 }
