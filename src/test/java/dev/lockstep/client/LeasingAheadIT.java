@@ -192,7 +192,7 @@ class LeasingAheadIT extends ConsumerFixture {
         JsonNode pop = broker.http().get("/api/v1/pop/queue/" + queue.name() + "?consumerGroup=g&subscriptionMode=all&batch=9&partitions=3"
             + "&perPartition=2").json();
         assertEquals(6, pop.get("messages").size());
-        assertEquals("{\"ordered\":true,\"allowed\":true,\"backlog\":3,\"sharedAcks\":true,\"retries\":{\"limit\":3,\"backoff\":null}}",
+        assertEquals("{\"ordered\":true,\"allowed\":true,\"backlog\":3,\"sharedAcks\":true,\"retries\":{\"limit\":1,\"backoff\":null}}",
             pop.get("prefetch").toString());
         for (Map.Entry<String, Integer> partition : Map.of("0", 400, pop.at("/messages/5/partitionId").asText(), 204).entrySet()) {
             assertEquals(partition.getValue(), broker.http().post("/api/v1/pull/release", Map.of("consumerGroup", "g", "leaseId",
