@@ -127,7 +127,7 @@ class PopSizerTest {
 
     @Test
     void aRunFitsIntoATimeSliceAndAMegabyteAndNoneIsLeasedAhead() {
-        PopSizer sizer = plain(FOUR.messagesPerAck(100));
+        PopSizer sizer = plain(FOUR.concurrency(16).messagesPerAck(100));
 
         sizer.notePop(ORDERED, BackgroundAcks.ALL_JOBS, 1, 1000);
         assertEquals(Optional.of(new Sizes(30, 2, 15, true)), sizer.next(2, 0));
@@ -138,6 +138,13 @@ class PopSizerTest {
         assertEquals(Optional.of(new Sizes(2, 2, 1)), sizer.next(2, 0));
         sizer.notePop(ORDERED, BackgroundAcks.NONE, 1, 1000);
         assertEquals(Optional.of(new Sizes(2, 2, 1)), sizer.next(2, 0));
+    }
+
+    @Test
+    void aFewThreadsShareEightMegabytes() {
+        PopSizer sizer = plain(FOUR.messagesPerAck(100));
+        sizer.notePop(ORDERED, BackgroundAcks.ALL_JOBS, 1, 250_000);
+        assertEquals(8, sizer.next(1, 0).orElseThrow().perPartition());
     }
 
     @Test

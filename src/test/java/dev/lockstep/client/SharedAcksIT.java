@@ -286,6 +286,19 @@ class SharedAcksIT {
         assertEquals(0, gateway.steps());
     }
 
+    /** Each of these counts as eight jobs. */
+    @Test
+    void largeJobsLeaveFewerAcksOutstanding() throws IOException {
+        IntStream.range(0, 140).forEach(job -> queue.push("x".repeat(7 * 65_536)));
+        consumeWithHeldBatches();
+
+        await().during(Duration.ofMillis(500)).until(() -> calls.size() == 1000 / 8 + SLOTS);
+
+        batchesPass.complete(null);
+        await().until(() -> queue.depth("g") == 0);
+        assertEquals(140, calls.size());
+    }
+
     @Test
     void aStopSendsTheOutstandingAcksAndRenewsTheirLeasesMeanwhile() throws Exception {
         subscription = subscription.leaseSeconds(9);
@@ -357,13 +370,13 @@ class SharedAcksIT {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {65_536, 65_537})
+    @ValueSource(ints = {500_000, 500_001})
     void aSlotWaitsForTheAckOfALargeJob(int characters) throws IOException {
         subscription = subscription.batchAcks(true);
         consume((message, delivery) -> null);
         queue.push("x".repeat(characters - 2));
 
         await().until(() -> queue.depth("g") == 0);
-        assertEquals(characters > 65_536 ? 1 : 0, gateway.steps());
+        assertEquals(characters > 500_000 ? 1 : 0, gateway.steps());
     }
 }
