@@ -1,6 +1,7 @@
 package dev.lockstep.filter;
 
 import dev.lockstep.filter.MessageFilter.Subject;
+import dev.lockstep.step.Json;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,7 +29,9 @@ public final class ContainedText {
         if (payload == null) {
             return Finding.UNREADABLE;
         }
-        return isIn(payload) ? Finding.MATCH : JmsBodies.read(stored.headers(), payload)
+        // the console and the export show a payload without white space
+        String compact = Json.checked(payload).compact().text();
+        return isIn(payload) || !compact.equals(payload) && isIn(compact) ? Finding.MATCH : JmsBodies.read(stored.headers(), payload)
             .map(body -> !body.equals(payload) && isIn(body) ? Finding.MATCH : Finding.NO_MATCH).orElse(Finding.UNREADABLE);
     }
 

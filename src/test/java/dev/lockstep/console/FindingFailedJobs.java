@@ -57,7 +57,7 @@ interface FindingFailedJobs {
         List.of("ada 1", "bob", "ada 2").forEach(payload -> DeadLetterPile.fail(queue, payload));
         Browser browser = browser();
         browser.open("#/dead-letters?queue=" + queue.name());
-        browser.await("#letter-text").sendKeys("ada");
+        browser.await("#letter-text").sendKeys(" ada ");
         browser.press("Delete all…");
         browser.awaitText(".searched", "Searched all 3 dead letters");
         assertEquals(List.of(), browser.all("dialog[open]"));

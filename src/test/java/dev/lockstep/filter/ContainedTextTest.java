@@ -30,6 +30,13 @@ class ContainedTextTest {
     }
 
     @Test
+    void findsATextAsItWasSentAndAsItIsShown() {
+        String payload = "{\"id\": 15, \"name\": \"Berg, Anna\"}";
+        assertEquals(List.of(Finding.MATCH, Finding.MATCH, Finding.NO_MATCH),
+            Stream.of("\"id\": 15, \"n", "\"id\":15,\"n", "Berg,Anna").map(text -> find(text, Map.of(), payload)).toList());
+    }
+
+    @Test
     void readsJmsBodiesAndProperties() {
         String json = "{\"to\":\"j\\u00f6rg\"}";
         assertEquals(Finding.MATCH, find("jörg", Map.of("jms-body", "bytes"), base64(json.getBytes(StandardCharsets.UTF_8))));
