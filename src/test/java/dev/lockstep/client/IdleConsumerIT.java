@@ -7,6 +7,7 @@ import dev.lockstep.testing.Http;
 import dev.lockstep.testing.LockstepArchive;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -87,10 +88,11 @@ class IdleConsumerIT extends ConsumerFixture {
         awaitSleep();
     }
 
+    /** Three threads watch, and one creates the threads that send acks. */
     private void awaitSleep() {
         await().during(Duration.ofMillis(300)).until(() -> Thread.getAllStackTraces().keySet().stream()
             .filter(thread -> thread.getName().startsWith("lockstep-leases-of-" + queue.name()))
-            .filter(thread -> thread.getState() == Thread.State.WAITING).count() == 3);
+            .map(Thread::getState).toList().equals(Collections.nCopies(4, Thread.State.WAITING)));
     }
 
     @Test
