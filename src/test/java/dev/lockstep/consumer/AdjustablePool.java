@@ -11,7 +11,7 @@ public class AdjustablePool extends HikariDataSource {
     public AdjustablePool() {
         setDataSource(TestDatabase.ofTestServer().dataSource());
         setMinimumIdle(0);
-        setMaximumPoolSize(22);
+        setMaximumPoolSize(23);
     }
 
     public int busyConnections() {
