@@ -298,7 +298,8 @@ class CancelJobsIT {
         assertEquals(List.of(cancelled(2), cancelled(2)), List.of(jobs.cancelAll(BAD, DRY), jobs.cancelAll(BAD, Map.of())));
 
         assertEquals(before + 2, JobsIT.cancelledSoFar(http));
-        assertEquals(List.of("{\"where\":\"" + BAD + "\"}"), database.texts("select detail from lockstep.audit_entry where action = ?",
+        assertEquals(List.of("count=2 {\"where\":\"" + BAD + "\"}"), database.texts(
+            "select detail from lockstep.audit_entry where action = ?",
             "POST " + Http.contextRoot() + "/api/v1/resources/queues/" + jobs.queue() + "/cancel-jobs"));
     }
 
