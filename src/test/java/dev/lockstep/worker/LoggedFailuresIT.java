@@ -29,6 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LoggedFailuresIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern LEFT_OUT = Pattern.compile("(\\d+) lines about");
+    /** Only this server writes both formats to one stream. There a coloured text entry can come between two parts of a long JSON line. */
+    private static final Pattern TEXT_INSIDE_JSON = Pattern.compile("(?s)(?<!^|\\n|\\e\\[0m)\\e\\[\\d+m\\d\\d:.*?\\n\\e\\[0m");
 
     private final ServerProcess server = TokensAndCells.server();
 
@@ -90,7 +92,7 @@ class LoggedFailuresIT {
     }
 
     private List<JsonNode> entriesWith(String text) throws IOException {
-        String log = log();
+        String log = TEXT_INSIDE_JSON.matcher(log()).replaceAll("");
         List<JsonNode> entries = new ArrayList<>();
         for (String line : log.substring(0, log.lastIndexOf('\n')).lines().filter(one -> one.contains(text)).toList()) {
             if (line.contains("{\"timestamp\"")) {
