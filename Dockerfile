@@ -1,4 +1,4 @@
-FROM maven:3.9-eclipse-temurin-17 AS build
+FROM maven:3.10-eclipse-temurin-25 AS build
 WORKDIR /build
 COPY pom.xml .
 COPY server-config server-config
@@ -10,7 +10,7 @@ ARG COMMIT=unknown
 RUN mvn -B -q package -pl src/build -am -Dlockstep.commit=$COMMIT -Dchecks.skip=true -Dassembly.skipAssembly=true \
  && sh server-config/image.sh target/server target/lockstep.war /opt/lockstep
 
-FROM eclipse-temurin:17-jre
+FROM eclipse-temurin:25-jre
 RUN useradd --uid 10001 --gid 0 --home-dir /opt/lockstep --no-create-home lockstep
 COPY --from=build --chown=10001:0 /opt/lockstep /opt/lockstep
 USER 10001

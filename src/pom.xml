@@ -69,7 +69,7 @@
         </executions>
       </plugin>
       <plugin>
-        <artifactId>maven-source-plugin</artifactId><version>3.4.0</version>
+        <artifactId>maven-source-plugin</artifactId><version>3.5.0</version>
         <executions><execution><goals><goal>jar-no-fork</goal></goals></execution></executions>
       </plugin>
       <plugin>

@@ -24,7 +24,7 @@
           <plugin>
             <artifactId>maven-checkstyle-plugin</artifactId><version>3.6.0</version>
             <dependencies>
-              <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>12.3.1</version></dependency>
+              <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>14.6.0</version></dependency>
             </dependencies>
             <executions>
               <execution>

@@ -23,7 +23,7 @@
       </plugin>
       <plugin>
         <!-- In a package of its own, the parser cannot clash with the version of an application's Artemis, or of Spring Boot's BOM. -->
-        <artifactId>maven-shade-plugin</artifactId><version>3.6.0</version>
+        <artifactId>maven-shade-plugin</artifactId><version>3.6.2</version>
         <executions>
           <execution>
             <goals><goal>shade</goal></goals>

@@ -28,7 +28,7 @@
       <!-- the binary form of the exposition: two megabytes for what nobody asks of us -->
       <exclusions><exclusion><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-formats</artifactId></exclusion></exclusions>
     </dependency>
-    <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>1.3.10</version></dependency>
+    <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>1.10.0</version></dependency>
     <dependency>
       <groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId><version>${version.flyway}</version>
       <exclusions>
@@ -140,7 +140,7 @@
             <exclusion><groupId>org.glassfish.jaxb</groupId><artifactId>*</artifactId></exclusion>
           </exclusions>
         </dependency>
-        <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><version>1.7.36</version></dependency>
+        <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><version>2.0.20</version></dependency>
       </dependencies>
       <build>
         <plugins>
@@ -151,7 +151,7 @@
                 <id>payara</id><phase>process-resources</phase><goals><goal>copy-resources</goal></goals>
                 <configuration>
                   <outputDirectory>${project.build.outputDirectory}</outputDirectory>
-                  <overwrite>true</overwrite>
+                  <changeDetection>always</changeDetection>
                   <resources><resource><directory>../../server-config/payara/classes</directory></resource></resources>
                 </configuration>
               </execution>

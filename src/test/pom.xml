@@ -30,7 +30,8 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <flatten.skip>true</flatten.skip>
-    <version.camel>4.14.2</version.camel>
+    <!-- the last line for Spring 6 -->
+    <version.camel>4.18.2</version.camel>
   </properties>
 
   <dependencyManagement>
@@ -93,28 +94,28 @@
     <dependency><groupId>org.jboss.arquillian.protocol</groupId><artifactId>arquillian-protocol-servlet-jakarta</artifactId><version>10.0.0.Final</version><scope>test</scope></dependency>
     <dependency><groupId>org.wildfly.arquillian</groupId><artifactId>wildfly-arquillian-container-managed</artifactId><version>5.1.0.Final</version><scope>test</scope></dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-testing</artifactId><version>${version.opentelemetry.sdk}</version><scope>test</scope></dependency>
-    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>1.4.1</version><scope>test</scope></dependency>
+    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>1.5.1</version><scope>test</scope></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>1.9.3</version><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <!-- JSON trees that applications send as payloads -->
     <dependency><groupId>org.eclipse.parsson</groupId><artifactId>parsson</artifactId><version>1.1.9</version><scope>test</scope></dependency>
     <dependency><groupId>org.glassfish</groupId><artifactId>javax.json</artifactId><version>1.1.4</version><scope>test</scope></dependency>
-    <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.13.2</version><scope>test</scope></dependency>
-    <dependency><groupId>org.json</groupId><artifactId>json</artifactId><version>20250517</version><scope>test</scope></dependency>
-    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>3.1.8</version><scope>test</scope></dependency>
+    <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.15.0</version><scope>test</scope></dependency>
+    <dependency><groupId>org.json</groupId><artifactId>json</artifactId><version>20261213</version><scope>test</scope></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>3.3.1</version><scope>test</scope></dependency>
     <!-- validates the document at /openapi -->
     <dependency>
-      <groupId>io.swagger.parser.v3</groupId><artifactId>swagger-parser-v3</artifactId><version>2.1.35</version><scope>test</scope>
+      <groupId>io.swagger.parser.v3</groupId><artifactId>swagger-parser-v3</artifactId><version>2.1.49</version><scope>test</scope>
       <exclusions><exclusion><groupId>jakarta.validation</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <!-- the console's tests, in a real browser -->
     <dependency>
-      <groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>4.53.0</version><scope>test</scope>
+      <groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>4.55.0</version><scope>test</scope>
       <!-- only for tracing the browser's commands, and newer than what the tests of tracing use -->
       <exclusions><exclusion><groupId>io.opentelemetry</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>
-      <groupId>com.deque.html.axe-core</groupId><artifactId>selenium</artifactId><version>4.11.0</version><scope>test</scope>
+      <groupId>com.deque.html.axe-core</groupId><artifactId>selenium</artifactId><version>4.14.1</version><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <!-- without the JAXB and the SLF4J of Camel, which would replace those that the libraries above need -->
@@ -139,9 +140,12 @@
   <build>
     <sourceDirectory>none</sourceDirectory>
     <testSourceDirectory>java</testSourceDirectory>
+    <!-- not among the test resources, because the compiler plugin warns if the folder of the main classes is missing -->
+    <resources>
+      <resource><directory>../bench/resources</directory></resource>
+    </resources>
     <testResources>
       <testResource><directory>resources</directory></testResource>
-      <testResource><directory>../bench/resources</directory></testResource>
     </testResources>
     <plugins>
       <plugin>
@@ -169,7 +173,6 @@
         <configuration>
           <includes><include>**/*Test.java</include></includes>
           <forkCount>3</forkCount>
-          <basedir>${top.directory}</basedir>
           <workingDirectory>${top.directory}</workingDirectory>
           <reportsDirectory>${output.directory}/surefire-reports</reportsDirectory>
         </configuration>
@@ -204,7 +207,6 @@
           <!-- the long suites of the top package come first -->
           <runOrder>alphabetical</runOrder>
           <properties><configurationParameters>junit.jupiter.extensions.autodetection.enabled = true</configurationParameters></properties>
-          <basedir>${top.directory}</basedir>
           <workingDirectory>${top.directory}</workingDirectory>
           <reportsDirectory>${output.directory}/failsafe-reports</reportsDirectory>
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
@@ -318,8 +320,8 @@
       <dependencies>
         <!-- the peers of handlers -->
         <dependency><groupId>com.github.kagkarlsson</groupId><artifactId>db-scheduler</artifactId><version>16.12.0</version><scope>test</scope></dependency>
-        <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>7.0.2</version><scope>test</scope></dependency>
-        <dependency><groupId>org.apache.activemq</groupId><artifactId>artemis-jakarta-server</artifactId><version>${version.artemis}</version><scope>test</scope></dependency>
+        <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>7.1.0</version><scope>test</scope></dependency>
+        <dependency><groupId>org.apache.artemis</groupId><artifactId>artemis-jakarta-server</artifactId><version>${version.artemis}</version><scope>test</scope></dependency>
         <dependency><groupId>org.jboss.narayana.jta</groupId><artifactId>narayana-jta</artifactId><version>7.3.4.Final</version><scope>test</scope></dependency>
         <dependency><groupId>org.jboss</groupId><artifactId>jboss-transaction-spi</artifactId><version>8.0.0.Final</version><scope>test</scope></dependency>
       </dependencies>

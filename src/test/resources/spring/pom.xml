@@ -47,7 +47,7 @@
     </profile>
     <profile>
       <id>FOUR</id>
-      <properties><version.spring-boot>4.2.0</version.spring-boot></properties>
+      <properties><version.spring-boot>4.2.1</version.spring-boot></properties>
       <dependencies>
         <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-flyway</artifactId></dependency>
         <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-jms</artifactId></dependency>
@@ -68,8 +68,8 @@
     <profile>
       <id>TOOLS</id>
       <dependencies>
-        <dependency><groupId>io.opentelemetry.javaagent</groupId><artifactId>opentelemetry-javaagent</artifactId><version>2.20.1</version></dependency>
-        <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-compiler-embeddable</artifactId><version>1.9.25</version></dependency>
+        <dependency><groupId>io.opentelemetry.javaagent</groupId><artifactId>opentelemetry-javaagent</artifactId><version>2.34.0</version></dependency>
+        <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-compiler-embeddable</artifactId><version>2.5.0</version></dependency>
       </dependencies>
     </profile>
   </profiles>

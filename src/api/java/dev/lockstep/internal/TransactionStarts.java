@@ -44,6 +44,7 @@ public final class TransactionStarts {
      *
      * @throws ClassNotFoundException on another server
      */
+    @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
     public static AutoCloseable followWildFly(ClassLoader server) throws ReflectiveOperationException {
         Class<?> contexts = Class.forName(WILDFLY + "LocalTransactionContext", true, server);
         Class<?> listeners = Class.forName(WILDFLY + "CreationListener", true, server);

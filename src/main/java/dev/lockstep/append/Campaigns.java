@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -192,7 +193,7 @@ public final class Campaigns<T> {
                 head.addAll(batch);
                 messages += batch.stream().mapToInt(backlog::messagesOf).sum();
                 if (messages >= HEAD_MESSAGES) {
-                    return head;
+                    return Collections.unmodifiableList(head);
                 }
             }
             return List.of();

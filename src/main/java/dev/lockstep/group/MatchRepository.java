@@ -15,6 +15,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -171,7 +172,7 @@ public class MatchRepository extends PipelineRepository {
                 found.addAll(page.offsets());
                 open.headSet(page.end()).clear();
             }
-            return found;
+            return Collections.unmodifiableList(found);
         }
 
         /** Loads the filters that the group has had. Returns until when they read payloads; null if the current one does. */

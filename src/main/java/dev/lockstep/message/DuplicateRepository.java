@@ -11,6 +11,7 @@ import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.database.TransactionIds;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,6 +89,6 @@ public class DuplicateRepository extends PipelineRepository {
         pipeline.query(FIND, row -> found.put(
             new StoredKey(row.getLong("partition_id"), row.getString("transaction_id"), Columns.instant(row, "pushed_at")),
             new Original(Columns.uuid(row, "message_id"), row.getLong("message_offset"))), values);
-        return found;
+        return Collections.unmodifiableMap(found);
     }
 }

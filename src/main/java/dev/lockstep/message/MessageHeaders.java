@@ -9,6 +9,7 @@ import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.json.JsonValue;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -57,7 +58,7 @@ public final class MessageHeaders {
             headers.put(name, value.string());
         });
         check(headers, refusal);
-        return headers;
+        return Collections.unmodifiableMap(headers);
     }
 
     /** Checks the headers of a Java caller. */

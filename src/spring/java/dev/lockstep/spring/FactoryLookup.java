@@ -39,6 +39,7 @@ record FactoryLookup(ConfigurableListableBeanFactory beans) {
         return bean.filter(name -> hasReceivedOurs(name, isSprings, new HashSet<>())).flatMap(any -> RemoteFactories.probe(wrapper));
     }
 
+    @SuppressWarnings("ReferenceEquality") // two beans may be equal
     Optional<String> nameOf(Object bean) {
         return Stream.of(beans.getSingletonNames()).filter(name -> singleton(name).orElse(null) == bean).findFirst();
     }

@@ -214,7 +214,7 @@ public final class Browser implements AutoCloseable {
             return;
         }
         try {
-            Path file = Path.of(System.getProperty("basedir", "."), "target", "console", name + ".png");
+            Path file = Path.of(System.getProperty("test.project.directory"), "target", "console", name + ".png");
             Files.createDirectories(file.getParent());
             Files.write(file, driver.getScreenshotAs(OutputType.BYTES));
         } catch (IOException e) {

@@ -20,7 +20,7 @@ class PushCallTest {
 
     @Test
     void pushesOfOneTenantShareABatch() {
-        assertTrue(Batches.canShare(call("p", "a"), call("p", "b"), call("q", "a"), call("p", null), call("p", null)));
+        assertTrue(Batches.canShare(call("p", "a"), call("p", "b"), call("q", "a"), call("p", (String) null), call("p", (String) null)));
         assertFalse(Batches.canShare(call("p", "a"), PushCall.of(OTHER, null, List.of(item("p", "b", "1")), 1000)));
     }
 

@@ -65,7 +65,7 @@ final class DecodingHosts implements Service, UndertowEventListener {
         // the host builds its handlers under this lock, and would keep those that it is building
         synchronized (host) {
             host.addFilter(new UndertowFilter() {
-                /** The filters of a configuration have 1 or more, and the order of equal ones changes with each start. */
+                // the filters of a configuration have 1 or more, and the order of equal ones changes with each start
                 @Override
                 public int getPriority() {
                     return 0;

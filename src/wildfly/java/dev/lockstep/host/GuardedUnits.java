@@ -48,6 +48,7 @@ final class GuardedUnits implements DeploymentUnitProcessor {
             && Owner.of(application.getAttachment(Attachments.MODULE).getClassLoader()) == Owner.LOCKSTEP;
     }
 
+    @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
     private PersistenceUnitMetadata guarded(PersistenceUnitMetadata unit) {
         AtomicBoolean isSafe = new AtomicBoolean();
         InvocationHandler guard = (proxy, method, arguments) -> {

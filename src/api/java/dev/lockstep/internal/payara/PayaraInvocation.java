@@ -140,6 +140,7 @@ public final class PayaraInvocation {
         }));
     }
 
+    @SuppressWarnings("ReferenceEquality") // this very invocation
     private boolean isCurrent() {
         return call(api.current, api.manager) == invocation;
     }

@@ -38,6 +38,7 @@ final class PayaraDefinitions {
     private @Nullable Object listener;
 
     /** At boot, Payara starts adapters before applications. An application that already runs may have created its factories. */
+    @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
     void start() {
         try {
             Class<?> type = Class.forName(LISTENER);

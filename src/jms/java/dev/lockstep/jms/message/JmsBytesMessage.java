@@ -222,28 +222,18 @@ public final class JmsBytesMessage extends JmsMessage implements BytesMessage {
     @Override
     public void writeObject(Object value) throws JMSException {
         Objects.requireNonNull(value, "a BytesMessage cannot hold null");
-        if (value instanceof byte[] typed) {
-            writeBytes(typed);
-        } else if (value instanceof String typed) {
-            writeUTF(typed);
-        } else if (value instanceof Boolean typed) {
-            writeBoolean(typed);
-        } else if (value instanceof Character typed) {
-            writeChar(typed);
-        } else if (value instanceof Byte typed) {
-            writeByte(typed);
-        } else if (value instanceof Short typed) {
-            writeShort(typed);
-        } else if (value instanceof Integer typed) {
-            writeInt(typed);
-        } else if (value instanceof Long typed) {
-            writeLong(typed);
-        } else if (value instanceof Float typed) {
-            writeFloat(typed);
-        } else if (value instanceof Double typed) {
-            writeDouble(typed);
-        } else {
-            throw new MessageFormatException("a BytesMessage cannot hold a " + value.getClass().getName());
+        switch (value) {
+            case byte[] typed -> writeBytes(typed);
+            case String typed -> writeUTF(typed);
+            case Boolean typed -> writeBoolean(typed);
+            case Character typed -> writeChar(typed);
+            case Byte typed -> writeByte(typed);
+            case Short typed -> writeShort(typed);
+            case Integer typed -> writeInt(typed);
+            case Long typed -> writeLong(typed);
+            case Float typed -> writeFloat(typed);
+            case Double typed -> writeDouble(typed);
+            default -> throw new MessageFormatException("a BytesMessage cannot hold a " + value.getClass().getName());
         }
     }
 }

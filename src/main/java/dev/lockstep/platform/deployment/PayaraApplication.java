@@ -2,6 +2,7 @@ package dev.lockstep.platform.deployment;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -136,7 +137,7 @@ public final class PayaraApplication {
                 entries.add(registries.getMethod("get", String.class).invoke(registry, name));
             }
         }
-        return entries;
+        return Collections.unmodifiableList(entries);
     }
 
     private static List<Object> all(Object owner, String getter) throws ReflectiveOperationException {
