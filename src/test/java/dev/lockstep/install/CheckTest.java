@@ -6,6 +6,7 @@ import static dev.lockstep.install.Finding.Level.WARNING;
 import static dev.lockstep.install.RecordedServer.BROKER;
 import static dev.lockstep.install.RecordedServer.assertGoesOn;
 import static dev.lockstep.install.RecordedServer.assertSays;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -43,6 +44,15 @@ class CheckTest {
         "31.0.3.Final, NOTE, WildFly 39", "32.0.0.Beta1, WARNING, WildFly 40", ", WARNING, unknown version"})
     void refusesOnlyOlderVersions(String core, Finding.Level level, String text) {
         assertSays(List.of(Check.of(WildFlyVersion.ofCore(core), "WildFly")), level, text);
+    }
+
+    @Test
+    void refusesOnlyAServerOnAnOlderJava() {
+        String refusal = assertThrows(Refusal.class, () -> Check.requireJava("21")).getMessage();
+
+        assertTrue(refusal.startsWith("The server runs on Java 21, and Lockstep needs Java 25"), refusal);
+        assertDoesNotThrow(() -> Check.requireJava("25"));
+        assertDoesNotThrow(() -> Check.requireJava("26"));
     }
 
     @Test

@@ -109,6 +109,19 @@ class JvmOptionsTest {
         assertHas(runPayara(Map.of(variable, value)), "\nlockstep.pool.max=" + size + "\n");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"lockstep", "move-database", "install-into-wildfly"})
+    void anOlderOrMissingJavaIsNamedAsTheCause(String name) throws Exception {
+        String script = installed(name);
+        Files.createFile(home.resolve("bin/jboss-cli.sh"));
+        String refusal = "Lockstep needs Java 25 or newer, on the PATH or in JAVA_HOME\n";
+
+        assertEquals(refusal, run(Map.of("JAVA_HOME", home.toString()), script, home.toString()));
+
+        assertTrue(Files.writeString(home.resolve("bin/java"), "#!/bin/sh\necho openjdk 21.0.9+25\n").toFile().setExecutable(true));
+        assertEquals(refusal, run(Map.of("JAVA_HOME", home.toString()), script, home.toString()));
+    }
+
     private String runPayara(Map<String, String> variables) throws Exception {
         writeJar(home.resolve("server/payara-micro.jar"));
         return run(variables, "env", "PAYARA_DIRECTORY=" + home, "sh", "server-config/payara/lockstep");

@@ -9,6 +9,8 @@ import org.jspecify.annotations.NullMarked;
 /** All that is to be said before a change. */
 @NullMarked
 final class Check {
+    private static final int OLDEST_JAVA = 25;
+
     private Check() {
     }
 
@@ -21,6 +23,14 @@ final class Check {
         return version.isSupported() && !isPreview ? Finding.note(version + " is supported.")
             : Finding.warning("This is " + (isPreview ? product + " " + version.major() : version)
                 + ", and Lockstep is tested with standard " + WildFlyVersion.SUPPORTED + ".", "Try it on a copy of the server first.");
+    }
+
+    /** The server may run on another Java than the installer, and would then fail to load Lockstep's extension at its next start. */
+    static void requireJava(String versionOfServer) {
+        if (Runtime.Version.parse(versionOfServer).feature() < OLDEST_JAVA) {
+            throw new Refusal("The server runs on Java " + versionOfServer + ", and Lockstep needs Java " + OLDEST_JAVA
+                + " or newer. Restart the server with that Java. Nothing was changed.");
+        }
     }
 
     static List<Finding> of(Survey survey, Arguments arguments, WayBack wayBack) {

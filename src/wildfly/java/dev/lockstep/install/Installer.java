@@ -85,6 +85,7 @@ public final class Installer {
     private String install() {
         Model environment = surveyor.environment();
         requireUsable(environment);
+        Check.requireJava(surveyor.runtime(ROOT.at("core-service", "platform-mbean", "type", "runtime")).text("spec-version"));
         report(List.of(Check.of(WildFlyVersion.current(), surveyor.runtime(ROOT).text("product-name"))));
         WayBack wayBack = WayBack.beside(Path.of(environment.text("config-file")));
         Goal goal = arguments.goal();
