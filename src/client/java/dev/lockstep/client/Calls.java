@@ -1,6 +1,5 @@
 package dev.lockstep.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.internal.WireText;
 import java.io.IOException;
 import java.net.URI;
@@ -19,8 +18,6 @@ import java.util.function.Supplier;
 /** The HTTP calls of a client. They go to one of its servers, and to the next one when that fails. */
 final class Calls {
     private static final long MAX_CLAIM_SECONDS = 10;
-    private static final String AUTHENTICATOR_ADVICE = ". Before Java 24, an HttpClient with an Authenticator does not send the header"
-        + " Authorization, which has the token (JDK-8326949). Use an HttpClient without an Authenticator, or Java 24 or later";
 
     private final Transport http;
     private final List<String> servers;
@@ -150,12 +147,6 @@ final class Calls {
     Map<String, String> awaitingClaims(Duration wait) {
         long seconds = wait.toSeconds() + Math.min(MAX_CLAIM_SECONDS, timeout.toSeconds() - 1);
         return wait.isZero() ? Map.of() : Map.of("Prefer", "wait=" + Math.max(0, seconds));
-    }
-
-    /** What to add to the error of a response; empty unless the JDK may have dropped the token. */
-    String adviceOn(int status, JsonNode body) {
-        boolean isTokenMissing = status == 401 && body.path("error").asText().equals("Authentication required");
-        return isTokenMissing && http.hasAuthenticator() ? AUTHENTICATOR_ADVICE : "";
     }
 
     /** Calls that fail together move on by one server. */

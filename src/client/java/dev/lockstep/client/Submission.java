@@ -112,13 +112,12 @@ final class Submission {
         if (unknown != null && answer.code().equals(FailedCalls.FORBIDDEN)) {
             throw failure(FailedCalls.FORBIDDEN, answer.message(), true, unknown);
         }
-        String message = answer.message() + calls.adviceOn(answer.status(), answer.body());
         // a refused token or route says nothing of an earlier call
         if (answer.isRefusal() && (unknown == null || answer.isAboutStep())) {
             throw answer.code().equals(QueueFullException.CODE) ? new QueueFullException(answer.message())
-                : new StepRefusedException(answer.code(), message, StepJson.precondition(step, answer.body()));
+                : new StepRefusedException(answer.code(), answer.message(), StepJson.precondition(step, answer.body()));
         }
-        throw failure(answer.code(), message, answer.isUnknown(), null);
+        throw failure(answer.code(), answer.message(), answer.isUnknown(), null);
     }
 
     /** Each attempt begins with the original body, so that the error texts outlast an outage that looks like a refusal. */

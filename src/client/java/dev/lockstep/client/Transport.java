@@ -7,7 +7,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -26,10 +25,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends requests with the JDK's HTTP client, and replaces that client when it breaks. An {@link OutOfMemoryError} can end its selector
- * thread, which also enforces its timeouts. On Java 17 every call then waits forever, so a watchdog thread interrupts such calls.
+ * thread, which also enforces its timeouts. A watchdog thread interrupts the calls that such a client leaves waiting, and overdue ones.
  *
  * <p>An idle HTTP client is closed, and the next call builds another. Its selector thread refers to the application that has built it,
- * through the context class loader and, before Java 24, the access control context. That would keep an undeployed WAR in memory.
+ * through the context class loader. That would keep an undeployed WAR in memory.
  */
 @NullMarked
 final class Transport {
@@ -48,32 +47,11 @@ final class Transport {
         }
     }
 
-    /** @param selector null if this JDK gives the thread another name; then only an overdue call shows that the client is broken */
-    private record Client(HttpClient http, @Nullable Thread selector) {
-        static Client of(HttpClient http) {
-            String name = http.toString().replaceFirst(".*\\((\\d+)\\)", "HttpClient-$1-SelectorManager");
-            Thread[] threads = new Thread[2 * Thread.activeCount()];
-            return new Client(http, Arrays.stream(threads, 0, Thread.enumerate(threads)).filter(thread -> thread.getName().equals(name))
-                .findFirst().orElse(null));
-        }
-
-        boolean isDead() {
-            return selector != null && !selector.isAlive();
-        }
-
-        /** Java 17 has no method for this. A selector that is not known ends when its client is collected. */
-        void close() {
-            if (selector != null) {
-                selector.interrupt();
-            }
-        }
-    }
-
     private static final class Call {
         private final Thread thread = Thread.currentThread();
         private final long start = System.nanoTime();
         private final long timeout;
-        private volatile @Nullable Client client;
+        private volatile @Nullable HttpClient client;
         private boolean isOver;
 
         Call(long timeout) {
@@ -81,8 +59,8 @@ final class Transport {
         }
 
         synchronized void abortIfStuck() {
-            Client used = client;
-            if (!isOver && used != null && !thread.isInterrupted() && (used.isDead() || System.nanoTime() - start - GRACE > timeout)) {
+            HttpClient used = client;
+            if (!isOver && used != null && !thread.isInterrupted() && (used.isTerminated() || System.nanoTime() - start - GRACE > timeout)) {
                 isOver = true;
                 thread.interrupt();
             }
@@ -101,20 +79,18 @@ final class Transport {
 
     private final Supplier<HttpClient> factory;
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
-    private final boolean hasAuthenticator;
     /** Empty for a client of the application, which is never closed. */
     private final Optional<Duration> maxIdle;
     private final ScheduledThreadPoolExecutor idleTimer = new ScheduledThreadPoolExecutor(1, daemons("HttpClient-IdleTimer"));
     private Optional<Future<?>> closing = Optional.empty();
-    private volatile @Nullable Client current;
+    private volatile @Nullable HttpClient current;
     private volatile boolean isWatched;
     private volatile boolean hasSucceeded;
 
     private Transport(HttpClient first, Supplier<HttpClient> factory, Optional<Duration> maxIdle) {
         this.factory = factory;
         this.maxIdle = maxIdle;
-        this.current = Client.of(first);
-        this.hasAuthenticator = first.authenticator().isPresent();
+        this.current = first;
         idleTimer.setKeepAliveTime(IDLE_THREAD_SECONDS, TimeUnit.SECONDS);
         idleTimer.allowCoreThreadTimeOut(true);
         idleTimer.setRemoveOnCancelPolicy(true);
@@ -135,15 +111,7 @@ final class Transport {
     }
 
     private static ThreadFactory daemons(String name) {
-        return work -> {
-            Thread thread = new Thread(null, work, name, 0, false);
-            thread.setDaemon(true);
-            return thread;
-        };
-    }
-
-    boolean hasAuthenticator() {
-        return hasAuthenticator;
+        return Thread.ofPlatform().name(name).daemon().inheritInheritableThreadLocals(false)::unstarted;
     }
 
     boolean hasSucceeded() {
@@ -161,10 +129,10 @@ final class Transport {
                     startWatchdog();
                 }
                 // from here on, the client is not closed as idle
-                Client known = current;
-                Client client = known == null || known.isDead() ? replace(known) : known;
+                HttpClient known = current;
+                HttpClient client = known == null || known.isTerminated() ? replace(known) : known;
                 call.client = client;
-                HttpResponse<String> response = client.http().send(request, HttpResponse.BodyHandlers.ofString());
+                HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
                 if (response.statusCode() < 300) {
                     hasSucceeded = true;
                 }
@@ -174,20 +142,20 @@ final class Transport {
                 calls.remove(call);
             }
         } catch (IOException | InterruptedException | RejectedExecutionException e) {
-            // later versions of Java fail the calls of a broken client
+            // how the JDK fails the calls of a broken client
             if (!wasAborted && !(e instanceof RejectedExecutionException) && !e.toString().contains("selector manager closed")) {
                 throw e;
             }
-            Client broken = Objects.requireNonNull(call.client);
+            HttpClient broken = Objects.requireNonNull(call.client);
             replace(broken);
-            throw wasAborted && !broken.isDead() ? new IOException(INCOMPLETE, e) : new BrokenClientException(e);
+            throw wasAborted && !broken.isTerminated() ? new IOException(INCOMPLETE, e) : new BrokenClientException(e);
         }
     }
 
-    private synchronized Client replace(@Nullable Client broken) {
-        Client client = current;
+    private synchronized HttpClient replace(@Nullable HttpClient broken) {
+        HttpClient client = current;
         if (client == null || client.equals(broken)) {
-            client = Client.of(factory.get());
+            client = factory.get();
             current = client;
             restartIdleTimer();
         }
@@ -203,10 +171,10 @@ final class Transport {
     }
 
     private synchronized void closeIfIdle() {
-        Client idle = current;
+        HttpClient idle = current;
         if (!isWatched && idle != null) {
             current = null;
-            idle.close();
+            idle.shutdownNow();
         }
     }
 

@@ -5,6 +5,7 @@ import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.database.LoginDriver;
 import dev.lockstep.platform.health.StopNotice;
+import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,13 +74,8 @@ final class ServerCommand {
         if (settings.flag(Setting.JVM_TUNING)) {
             options.addAll(JvmTuning.ofThisJvm().optionsBeside(allOptions));
         }
-        if (Runtime.version().feature() < 25) {
-            // 20 times a second by default, which is a tenth of what an idle server costs
-            options.add("-XX:PerfDataSamplingInterval=1000");
-        } else {
-            // WildFly needs the first and zstd the second; the JVM would warn of both
-            options.addAll(List.of("--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED"));
-        }
+        // WildFly needs the first and zstd the second; the JVM would warn of both
+        options.addAll(List.of("--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED"));
         set(Setting.PG_RESPONSE_TIMEOUT_S, ResponseTimeout.seconds(settings));
         if (settings.isGiven(Setting.ENCRYPTION_KEY) || settings.isGiven(Setting.DECRYPTION_KEYS)) {
             environment.put(LoginDriver.HIDES_ROWS, "true");
@@ -118,9 +114,8 @@ final class ServerCommand {
             + ". Repeat that there, or add your options with JAVA_TOOL_OPTIONS instead (docs/install.md)");
     }
 
-    @SuppressWarnings("SystemConsoleNull") // Java 17 has no other way to tell
     private static boolean hasTerminal() {
-        return System.console() != null;
+        return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
     }
 
     /** WildFly would start without a key, and fail each handshake. */

@@ -1,5 +1,6 @@
 package dev.lockstep.client;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -23,7 +24,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -107,20 +107,14 @@ class SentTextTest {
     }
 
     @Test
-    void theTokenArrivesBesideAnAuthenticatorOrTheErrorSaysWhyNot() throws Throwable {
+    void theTokenArrivesBesideAnAuthenticator() {
         LockstepClient built = client.httpClient(HttpClient.newBuilder().authenticator(new Authenticator() { }).build()).build();
-        for (Executable call : List.<Executable>of(() -> built.apply(step), () -> built.options("q"))) {
-            if (Runtime.version().feature() >= 24) {
-                call.execute();
-            } else {
-                String message = assertThrows(RuntimeException.class, call).getMessage();
-                assertTrue(message.contains("JDK-8326949") && message.contains("without an Authenticator"), message);
-            }
-        }
+        assertDoesNotThrow(() -> built.apply(step));
+        assertDoesNotThrow(() -> built.options("q"));
     }
 
     @Test
-    void aMissingTokenAloneGetsNoAdvice() {
+    void aMissingTokenIsRefused() {
         LockstepClient built = client.token(() -> null).build();
         assertEquals("Authentication required", assertThrows(CallFailedException.class, () -> built.options("q")).getMessage());
     }

@@ -1,7 +1,6 @@
 package dev.lockstep.jms;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.client.Gateway;
@@ -11,13 +10,9 @@ import dev.lockstep.step.Step;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
-import jakarta.jms.JMSException;
 import jakarta.jms.JMSProducer;
 import jakarta.jms.Message;
-import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadInfo;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -272,21 +267,5 @@ class PrefetchIT extends MessagingCase {
 
         await().atMost(SOON).until(() -> heard.size() == BACKLOG && leased() == 0);
         assertEquals(List.of(firstDeliveries(0, BACKLOG)), heard);
-    }
-
-    /** On Java 21, a virtual thread that waits in a monitor keeps its carrier. */
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aReceiveWaitsOutsideAllMonitors(boolean isStarted) throws JMSException {
-        Connection connection = isStarted ? started(factory) : kept(factory.createConnection());
-        MessageConsumer consumer = connection.createSession().createConsumer(queue);
-        Thread receiving = new Thread(() -> assertNull(Failures.get(consumer::receive)));
-        receiving.start();
-
-        ThreadInfo waiting = await().until(() -> ManagementFactory.getThreadMXBean()
-            .getThreadInfo(new long[] {receiving.getId()}, true, false)[0], info -> info.getThreadState() == Thread.State.TIMED_WAITING);
-
-        assertEquals("park", waiting.getStackTrace()[0].getMethodName());
-        assertEquals(List.of(), List.of(waiting.getLockedMonitors()));
     }
 }

@@ -155,7 +155,7 @@ class SpringRegularIT extends OnSharedServer {
             await().until(() -> slow.threads.size() == 20);
             context.getBean(JdbcTemplate.class).execute("select 1");
             assertEquals(0, context.getBean(HikariDataSource.class).getHikariPoolMXBean().getActiveConnections());
-            assertEquals(Runtime.version().feature() >= 21, slow.threads.get(0).toString().startsWith("VirtualThread"));
+            assertTrue(slow.threads.getFirst().isVirtual());
             slow.end.countDown();
         }
         assertEquals(0, queue.depth("g"));

@@ -17,17 +17,8 @@ final class VirtualThreads {
     /** Gives a virtual thread time to read that its statement was cancelled. For other threads it returns at once. */
     static void awaitReturnFromDriver(Thread thread, Duration limit) {
         long start = System.nanoTime();
-        while (isVirtual(thread) && isInDriver(thread) && System.nanoTime() - start < limit.toNanos()) {
+        while (thread.isVirtual() && isInDriver(thread) && System.nanoTime() - start < limit.toNanos()) {
             LockSupport.parkNanos(POLL_NANOS);
-        }
-    }
-
-    /** The libraries are compiled for Java 17, which lacks the method. */
-    static boolean isVirtual(Thread thread) {
-        try {
-            return Boolean.TRUE.equals(Thread.class.getMethod("isVirtual").invoke(thread));
-        } catch (ReflectiveOperationException beforeJava21) {
-            return false;
         }
     }
 

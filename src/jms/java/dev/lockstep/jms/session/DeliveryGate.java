@@ -21,7 +21,6 @@ final class DeliveryGate {
     private record Poll(Thread thread, MessagePoller consumer) {
     }
 
-    /** No monitor, because on Java 21 a virtual thread that waits in one keeps its carrier. */
     private final Lock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final List<Poll> polls = new ArrayList<>();

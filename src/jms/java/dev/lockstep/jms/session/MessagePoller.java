@@ -43,7 +43,6 @@ final class MessagePoller {
     private final SessionWork session;
     private final TaskGroup tasks;
     private final BooleanSupplier mayDeliver;
-    /** No monitor, because on Java 21 a virtual thread that waits in one keeps its carrier. */
     private final Lock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Runnable onStop = this::wake;
