@@ -1,6 +1,6 @@
 # Lockstep and a PostgreSQL on one machine. In the source folder:
 #   DATABASE_PASSWORD=... APP_PASSWORD=... docker compose -f server-config/compose.yaml up -d --build
-# Your application then connects to jdbc:postgresql://localhost:16632/lockstep as the role app (docs/spring-production.md).
+# Your application then connects to jdbc:postgresql://localhost:16632/lockstep as the role app (docs/production.md).
 name: lockstep
 services:
   lockstep:

@@ -24,7 +24,8 @@
       <includes>
         <include>LICENSE</include><include>docs/**</include>
         <include>server-config/*.cli</include><include>server-config/kubernetes.yaml</include><include>server-config/monitoring/*</include>
-        <include>server-config/haproxy/*</include>
+        <include>server-config/haproxy/*</include><include>server-config/nginx/*</include><include>server-config/patroni/*</include>
+        <include>server-config/kubernetes-migrate.yaml</include>
       </includes>
       <excludes><exclude>**/target/**</exclude></excludes>
     </fileSet>

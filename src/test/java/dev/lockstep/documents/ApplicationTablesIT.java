@@ -187,12 +187,13 @@ class ApplicationTablesIT {
 
     @Order(6)
     @ParameterizedTest
-    @CsvSource({"docs/install.md, create role lockstep , lockstep lockstep_node",
+    @CsvSource({"docs/security.md, create role lockstep_node , lockstep lockstep_node",
         "docs/security.md, create role lockstep_a , lockstep_a lockstep_b"})
     void everyRoleOfTheManualHasTheApplicationsSchemaFirst(String page, String start, String roles) throws IOException {
         node.kill9();
-        if (page.contains("install")) {
+        if (start.contains("lockstep_node")) {
             database.execute("drop owned by lockstep cascade; drop role lockstep");
+            database.execute(sql("docs/production.md", "create role lockstep "));
         }
         database.execute(sql(page, start));
 

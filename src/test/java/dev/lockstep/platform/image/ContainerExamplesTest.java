@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 class ContainerExamplesTest {
     private static final String MANUAL = "docs/install.md";
     private static final String COMPOSE = "server-config/compose.yaml";
+    private static final String JOB = "server-config/kubernetes-migrate.yaml";
 
     /** Their class path needs more than the 1,024 open files that some builders allow. */
     @Test
@@ -70,11 +71,11 @@ class ContainerExamplesTest {
         String resources = "(?m)^( +resources:\\n.*\\n.*\\n)";
 
         assertEquals(first("server-config/kubernetes.yaml", resources).replaceAll(": [^{,}]+", ""),
-            first(MANUAL, resources).replaceAll(": [^{,}]+", ""));
+            first(JOB, resources).replaceAll(": [^{,}]+", ""));
     }
 
     private static String job() throws IOException {
-        return first(MANUAL, "(?s)(kind: Job.*?)```");
+        return first(JOB, "(?s)(kind: Job.*)");
     }
 
     private static void assertHas(String text, String... parts) {
