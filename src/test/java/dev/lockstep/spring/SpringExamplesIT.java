@@ -19,7 +19,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The examples of docs/spring.md that the shop does not have. */
+/** The examples of docs/spring.md and docs/spring-reference.md that the shop does not have. */
 class SpringExamplesIT extends OnSharedServer {
     record OrderPlaced(long orderId, String email) {
     }
@@ -33,7 +33,8 @@ class SpringExamplesIT extends OnSharedServer {
     }
 
     @Component
-    @QueueDefinition(name = "confirmations", options = "ordered=false")
+    @QueueDefinition(name = "confirmations", options = {"ordered=false", "retryLimit=20", "retryBackoff={\"initialMs\":10000}",
+        "retentionEnabled=true", "completedRetentionSeconds=604800"})
     static class ConfirmationMails {
         @Autowired
         private LockstepTemplate lockstep;
