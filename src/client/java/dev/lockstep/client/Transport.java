@@ -60,7 +60,8 @@ final class Transport {
 
         synchronized void abortIfStuck() {
             HttpClient used = client;
-            if (!isOver && used != null && !thread.isInterrupted() && (used.isTerminated() || System.nanoTime() - start - GRACE > timeout)) {
+            boolean isOverdue = System.nanoTime() - start - GRACE > timeout;
+            if (!isOver && used != null && !thread.isInterrupted() && (used.isTerminated() || isOverdue)) {
                 isOver = true;
                 thread.interrupt();
             }
