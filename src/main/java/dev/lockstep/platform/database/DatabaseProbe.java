@@ -149,10 +149,12 @@ public class DatabaseProbe {
         return new ProbeQuery<>(() -> database.getConnection(), this::connectBesidePool, task -> threads.newThread(task).start(), work, whenBusy);
     }
 
-    /** Logs in as a new connection of the pool would, and returns the name of the user. */
-    public String logIn() throws SQLException {
+    /** Logs in as a new connection of the pool would, and returns the name of the user. Throws if the login fails. */
+    public String logIn() {
         try (Connection connection = connectBesidePool()) {
             return connection.getMetaData().getUserName();
+        } catch (SQLException e) {
+            throw new IllegalStateException(e.getMessage(), e);
         }
     }
 

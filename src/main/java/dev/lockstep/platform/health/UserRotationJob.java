@@ -11,7 +11,6 @@ import dev.lockstep.platform.metrics.ConnectionPool;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.sql.SQLException;
 import java.time.Duration;
 import javax.management.JMException;
 import org.jspecify.annotations.NullMarked;
@@ -60,7 +59,7 @@ public class UserRotationJob implements PeriodicJob {
             pool.renew();
             userOfPool = named;
             LOG.log(System.Logger.Level.INFO, LogText.of("Replacing all database connections with those of the user " + user));
-        } catch (SQLException | JMException e) {
+        } catch (IllegalStateException | JMException e) {
             run.failed("changing to the new database user", e);
         }
     }
