@@ -49,6 +49,8 @@ public final class PushHints {
     static Thread newThread(Runnable hint) {
         Thread thread = new Thread(null, hint, "lockstep-hint", 0, false);
         thread.setDaemon(true);
+        // for the application's supplier of tokens
+        thread.setContextClassLoader(Thread.currentThread().getContextClassLoader());
         return thread;
     }
 

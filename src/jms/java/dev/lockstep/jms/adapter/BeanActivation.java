@@ -140,6 +140,7 @@ final class BeanActivation {
             } while (!attempt.getAsBoolean());
         }, "lockstep-jms-activation", 0, false);
         thread.setDaemon(true);
+        thread.setContextClassLoader(Thread.currentThread().getContextClassLoader());
         thread.start();
     }
 
