@@ -22,7 +22,7 @@
     <test.directory>${output.directory}/it-${surefire.forkNumber}</test.directory>
     <!-- the optimising compiler costs a short test run more than it gains -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:SweeperThreshold=50 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576</test.jvm>
-    <argLine>${test.jvm}</argLine>
+    <argLine>${test.jvm} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</argLine>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <surefire.printSummary>false</surefire.printSummary>
     <failsafe.printSummary>false</failsafe.printSummary>
@@ -374,7 +374,7 @@
               <artifactId>maven-failsafe-plugin</artifactId>
               <configuration>
                 <!-- else a copy of the WAR would stay in /tmp for each start of the server -->
-                <argLine>${test.jvm} -Djava.io.tmpdir=${output.directory}/server</argLine>
+                <argLine>${test.jvm} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Djava.io.tmpdir=${output.directory}/server</argLine>
                 <environmentVariables>
                   <LOCKSTEP_PG_URL>jdbc:postgresql://localhost:${surefire.forkNumber}${test.ports}3/postgres</LOCKSTEP_PG_URL>
                   <JWT_ENABLED>false</JWT_ENABLED>

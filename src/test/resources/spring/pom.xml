@@ -8,6 +8,8 @@
 
   <dependencyManagement>
     <dependencies>
+      <!-- first, because the Kotlin of Spring Boot 3.5 cannot compile on Java 25 -->
+      <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-bom</artifactId><version>2.5.0</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-dependencies</artifactId><version>${version.spring-boot}</version><type>pom</type><scope>import</scope></dependency>
     </dependencies>
   </dependencyManagement>

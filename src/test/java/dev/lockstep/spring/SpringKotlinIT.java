@@ -45,7 +45,7 @@ class SpringKotlinIT extends OnSharedServer {
         if (!Files.exists(classes)) {
             String path = BootVersion.resolve("THREE,TOOLS");
             ProcessBuilder builder = new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "-cp", path,
-                "org.jetbrains.kotlin.cli.jvm.K2JVMCompiler", "-no-stdlib", "-nowarn", "-jvm-target", "17", "-d", classes.toString(),
+                "org.jetbrains.kotlin.cli.jvm.K2JVMCompiler", "-no-stdlib", "-nowarn", "-jvm-target", "25", "-d", classes.toString(),
                 "-cp", path + File.pathSeparator + BootVersion.classPath(), source.toString()).redirectErrorStream(true);
             builder.environment().put("JAVA_TOOL_OPTIONS", ShortRun.LINE);
             Process compiler = builder.start();
