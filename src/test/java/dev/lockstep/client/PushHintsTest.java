@@ -136,6 +136,18 @@ class PushHintsTest {
         assertTrue(PushHints.of(client, true).isPresent());
     }
 
+    @Test
+    void theThreadOfAHintHasTheClassLoaderOfTheApplication() {
+        ClassLoader before = Thread.currentThread().getContextClassLoader();
+        ClassLoader application = new ClassLoader(before) { };
+        Thread.currentThread().setContextClassLoader(application);
+        try {
+            assertEquals(application, PushHints.newThread(() -> { }).getContextClassLoader());
+        } finally {
+            Thread.currentThread().setContextClassLoader(before);
+        }
+    }
+
     private PushHints hints(boolean isAddressKnown) {
         return new PushHints(client.calls, isAddressKnown, () -> now, hint -> {
             Thread sender = PushHints.newThread(hint);

@@ -169,7 +169,7 @@ enum BootVersion {
         Path file = folder.resolve("class-path-" + Files.readString(pom).hashCode());
         if (!Files.exists(file)) {
             Maven.run(folder, List.of("-f", pom.toString(), "-P" + profiles, "-Dmdep.outputFile=" + file,
-                "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath"));
+                "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath"));
         }
         return Files.readString(file).strip();
     }
