@@ -214,7 +214,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
 
     /** Whether it may get the messages of a group with this filter, which is null for none. */
     public boolean accepts(String filter) {
-        return where == null || where.equals(filter);
+        return where == null || (filter != null && WhereParser.isSame(filter, where));
     }
 
     /** The same request as a discovery makes it. */

@@ -114,7 +114,10 @@ final class FilterValues {
     /** The same text for values that are equal with their numbers as doubles. */
     static String json(JsonNode value) {
         if (value.isNumber()) {
-            BigDecimal number = BigDecimal.valueOf(value.doubleValue()).stripTrailingZeros();
+            double nearest = value.doubleValue();
+            boolean isLong = nearest == Math.rint(nearest) && Math.abs(nearest) < 0x1p63;
+            // a 64-bit id keeps its digits, of which Double.toString would drop the last
+            BigDecimal number = (isLong ? BigDecimal.valueOf((long) nearest) : BigDecimal.valueOf(nearest)).stripTrailingZeros();
             return Math.abs(number.scale()) <= 20 ? number.toPlainString() : number.toString();
         }
         if (value.isObject()) {

@@ -84,6 +84,11 @@ public final class WhereParser {
         return read(filter, Purpose.GROUP);
     }
 
+    /** Whether a stored filter is the one of this {@link Where#stored} text. Another version of Java may have spelt its numbers. */
+    public static boolean isSame(String stored, String text) {
+        return stored.equals(text) || ofStored(stored).stored().equals(text);
+    }
+
     private static Where read(String filter, Purpose purpose) {
         JsonNode json = FilterValues.at(filter, List.of());
         JsonNode list = json.isArray() ? json : WhereText.toList(filter);

@@ -1,6 +1,7 @@
 package dev.lockstep.group;
 
 import dev.lockstep.filter.Where;
+import dev.lockstep.filter.WhereParser;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
@@ -57,7 +58,7 @@ public class GroupTraitsRepository extends PipelineRepository {
     boolean changeFilter(UUID tenant, String queue, String group, Where where) {
         Optional<ConsumerGroup> filtered = groups.lockRegistrations(tenant, group, queue).stream()
             .filter(registration -> registration.filter() != null).findFirst();
-        filtered.filter(registration -> !registration.filter().equals(where.stored())).ifPresent(registration -> {
+        filtered.filter(registration -> !WhereParser.isSame(registration.filter(), where.stored())).ifPresent(registration -> {
             where.requireSound();
             entities.persist(new FormerFilter(registration.queueId(), group, groups.now(), registration.filter()));
             registration.filter(where.stored());

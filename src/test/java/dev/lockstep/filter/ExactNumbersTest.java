@@ -72,8 +72,18 @@ class ExactNumbersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.1", "1.0", "-0", "2.50e3", "9007199254740992", "1e300", "'1541815603606036481'"})
+    @ValueSource(strings = {"0.1", "1.0", "-0", "2.50e3", "9007199254740992", "1541815603606036480", "1e300", "'1541815603606036481'"})
     void aGroupTakesANumberThatItShowsAsWritten(String number) {
         assertEquals(Optional.empty(), WhereParser.parse("data = " + number).fault());
+    }
+
+    /** The stored numbers are those of Java 17 or 21. */
+    @ParameterizedTest
+    @CsvSource({"1541815603606036481, 1541815603606036480", "1541815603606036481, 1541815603606036500", "2e23, 199999999999999980000000"})
+    void aStoredFilterStaysTheSameOnAnotherJava(String written, String spelt) {
+        String stored = "[[\"data\",\"=\"," + spelt + "]]";
+
+        assertTrue(WhereParser.isSame(stored, WhereParser.parse("data = " + written).stored()));
+        assertFalse(WhereParser.isSame(stored, WhereParser.parse("data = 1541815603606037000").stored()));
     }
 }
