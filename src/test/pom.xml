@@ -20,8 +20,8 @@
     <test.excluded>release</test.excluded>
     <test.includes.more>${test.includes}</test.includes.more>
     <test.directory>${output.directory}/it-${surefire.forkNumber}</test.directory>
-    <!-- the optimising compiler costs a short test run more than it gains -->
-    <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:SweeperThreshold=50 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576</test.jvm>
+    <!-- the optimising compiler costs a short test run more than it gains. Tests block in the common pool, which has one thread on two cores -->
+    <test.jvm>-Djava.util.concurrent.ForkJoinPool.common.parallelism=64 -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:SweeperThreshold=50 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576</test.jvm>
     <argLine>${test.jvm} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</argLine>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <surefire.printSummary>false</surefire.printSummary>
