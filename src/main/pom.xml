@@ -140,7 +140,7 @@
             <exclusion><groupId>org.glassfish.jaxb</groupId><artifactId>*</artifactId></exclusion>
           </exclusions>
         </dependency>
-        <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><version>2.0.20</version></dependency>
+        <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><version>${version.slf4j}</version></dependency>
       </dependencies>
       <build>
         <plugins>

@@ -28,7 +28,8 @@
     </dependency>
     <dependency><groupId>io.zonky.test.postgres</groupId><artifactId>${postgres.binaries}</artifactId><version>${version.postgres-binaries}</version></dependency>
     <!-- the starter of PostgreSQL tells much that nobody needs: what matters is in the log of PostgreSQL and in what the starter throws -->
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><version>2.0.20</version></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><version>${version.slf4j}</version></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${version.slf4j}</version></dependency>
     <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId><version>5.19.1</version></dependency>
     <!-- what the migration needs outside a server -->
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId><version>${version.flyway}</version><scope>runtime</scope></dependency>
