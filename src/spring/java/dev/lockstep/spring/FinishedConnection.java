@@ -3,7 +3,9 @@ package dev.lockstep.spring;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
+import java.util.ArrayList;
 import java.util.Date;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -29,6 +31,8 @@ final class FinishedConnection extends ConnectionHolder {
     private @Nullable JoinedMethod method;
     /** The transaction of that method if it is {@code NESTED}, which gets no synchronizations. */
     private @Nullable TransactionExecution nested;
+    /** The transactions of other managers that have suspended the synchronizations of a method. */
+    private final List<TransactionExecution> suspenders = new ArrayList<>();
 
     private FinishedConnection(DataSource database, ConnectionHolder original, ThreadTransactions.Tracked transaction) {
         super(Objects.requireNonNull(original.getConnectionHandle()));
@@ -87,6 +91,16 @@ final class FinishedConnection extends ConnectionHolder {
 
     private JoinedMethod nextMethod() {
         return new JoinedMethod(database, original, method != null && method.hasSeenPush());
+    }
+
+    void noteSuspensionBy(TransactionExecution other) {
+        suspenders.removeIf(TransactionExecution::isCompleted);
+        suspenders.add(other);
+    }
+
+    /** Whether a method may be running that {@link #method} cannot find, because another manager has taken its synchronizations away. */
+    boolean hidesMethod() {
+        return running().isEmpty() && suspenders.stream().anyMatch(other -> !other.isCompleted());
     }
 
     void beginNested(TransactionExecution savepoint) {

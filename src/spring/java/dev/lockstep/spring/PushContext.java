@@ -46,7 +46,8 @@ sealed interface PushContext {
         Object bound = TransactionSynchronizationManager.getResource(database);
         if (bound instanceof FinishedConnection finished) {
             return finished.transaction().isReadOnly() ? new None()
-                : finished.method().<PushContext>map(Joined::new).orElseGet(() -> new SelfCommitting(finished.transaction()));
+                : finished.method().<PushContext>map(Joined::new)
+                    .orElseGet(() -> finished.hidesMethod() ? new None() : new SelfCommitting(finished.transaction()));
         }
         if (!(bound instanceof ConnectionHolder holder) || !TransactionSynchronizationManager.isActualTransactionActive()
                 || !TransactionSynchronizationManager.isSynchronizationActive()) {

@@ -30,6 +30,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.jms.core.JmsTemplate;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.transaction.IllegalTransactionStateException;
@@ -72,6 +73,12 @@ class SpringJoinedIT extends OnSharedServer {
         check(withPool(false).start(Events.class, Service.class), this::aFailureUndoesTheMethod,
             this::aSuccessCommitsTheMethod, this::theListenersSqlIsKept, this::aBoundConnectionIsNoTransaction,
             this::aRowFollowsThePushOfAnotherManager);
+    }
+
+    @SpringTest
+    void withJms() {
+        check(withPool(true).withJms().start(Events.class, Service.class), this::theListenerOfAnotherManagerCannotLeaveTheMethod,
+            this::outsideAMethodThatListenerSendsAtOnce);
     }
 
     @SpringTest
@@ -439,6 +446,29 @@ class SpringJoinedIT extends OnSharedServer {
             insert("order");
         })));
         assertStored(List.of("order"), List.of("job"));
+    }
+
+    private void theListenerOfAnotherManagerCannotLeaveTheMethod() {
+        assertSays("another manager's transaction", inListener(() -> inMethod(() -> afterOtherTransaction(() -> send("sent")))));
+        assertSays("needs an open transaction", inListener(() -> inMethod(() -> afterOtherTransaction(() -> push("pushed")))));
+        assertStored(List.of(), List.of());
+    }
+
+    private void outsideAMethodThatListenerSendsAtOnce() {
+        assertNull(inListener(() -> afterOtherTransaction(() -> send("sent"))));
+        assertNull(inListener(() -> {
+            inMethod(() -> afterOtherTransaction(() -> { }));
+            push("pushed");
+        }));
+        assertStored(List.of(), List.of("sent", "pushed"));
+    }
+
+    private void afterOtherTransaction(Runnable listener) {
+        inOtherTransaction(status -> context.publishEvent(new Later(listener)));
+    }
+
+    private void send(String text) {
+        context.getBean(JmsTemplate.class).convertAndSend(queue.name(), text);
     }
 
     /** Spring does not roll back after this kind of exception. */
