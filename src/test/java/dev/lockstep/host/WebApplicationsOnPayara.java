@@ -1,8 +1,14 @@
 package dev.lockstep.host;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import dev.lockstep.testing.LockstepArchive;
+import dev.lockstep.testing.OpenPorts;
+import dev.lockstep.testing.PayaraServer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
@@ -43,6 +49,15 @@ class WebApplicationsOnPayara {
     @Test
     void errorsQuoteNoFailingRow() throws IOException {
         FailingRow.assertQuoted(false, Visitor.of(Integer.getInteger("test.http.port")));
+    }
+
+    @Test
+    void theDatabaseOfTimersListensOnlyOnLocalhost() throws IOException {
+        PayaraServer server = new PayaraServer();
+        String port = server.portOfTimers();
+
+        assertEquals(List.of("tcp loopback " + port),
+            OpenPorts.of(Stream.of(server.process())).stream().filter(open -> open.endsWith(" " + port)).toList());
     }
 
     @Test

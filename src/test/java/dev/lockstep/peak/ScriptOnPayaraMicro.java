@@ -68,10 +68,10 @@ class ScriptOnPayaraMicro implements BurstCases, SecondConnectionCases {
     }
 
     @Test
-    void opensOnlyThePortOfHttpAndALocalOneOfHazelcast() throws IOException {
+    void opensOnlyThePortOfHttpAndLocalOnes() throws IOException {
         Set<String> ports = new TreeSet<>(OpenPorts.of(Stream.of(server.toHandle())));
         assertTrue(ports.remove("tcp loopback " + PORT), ports::toString);
-        assertTrue(ports.remove("tcp network " + portOfTheApplicationsDatabase()), ports::toString);
+        assertTrue(ports.remove("tcp loopback " + portOfTheApplicationsDatabase()), ports::toString);
         assertLinesMatch(Stream.of("tcp loopback 69\\d\\d"), ports.stream(), ports::toString);
     }
 

@@ -83,7 +83,7 @@ public final class PayaraServer {
                 connection-definition-name='jakarta.jms.ConnectionFactory'/>
             <connector-resource jndi-name='jms/__defaultConnectionFactory' pool-name='OpenMQ' object-type='system-all-req'/>""";
         try {
-            Files.writeString(file, Files.readString(file).replace("0.0.0.0", "127.0.0.1").replace(";AUTO_SERVER=TRUE", "")
+            Files.writeString(file, Files.readString(file).replace("0.0.0.0", "127.0.0.1")
                 .replaceAll("<network-listener (?![^>]*address=)", "$0address=\"127.0.0.1\" ")
                 .replaceAll("(?s)<jms-service .*?</jms-service>", "")
                 .replace("</resources>", factory + "</resources>")
@@ -129,11 +129,20 @@ public final class PayaraServer {
         asadmin("create-jdbc-resource", "--connectionpoolid", "LockstepPool", jndiName);
     }
 
+    public ProcessHandle process() throws IOException {
+        return ProcessHandle.of(Long.parseLong(Files.readString(domains.resolve(DOMAIN).resolve("config/pid")).strip())).orElseThrow();
+    }
+
+    /** The port of the timer service's H2 database, which notes it in its lock file. */
+    public String portOfTimers() throws IOException {
+        return Files.readString(domains.resolve(DOMAIN).resolve("lib/databases/ejbtimer.lock.db"))
+            .replaceFirst("(?s).*server=\\S*:(\\d+).*", "$1");
+    }
+
     /** Kills the server without a chance to clean up. */
     public void kill9() {
         try {
-            long pid = Long.parseLong(Files.readString(domains.resolve(DOMAIN).resolve("config").resolve("pid")).strip());
-            ProcessHandle server = ProcessHandle.of(pid).orElseThrow();
+            ProcessHandle server = process();
             server.destroyForcibly();
             Awaitility.await().until(() -> server.info().command().isEmpty());
         } catch (IOException e) {
