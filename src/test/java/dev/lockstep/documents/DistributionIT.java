@@ -185,6 +185,8 @@ class DistributionIT {
         Process launcher = start("tls", settings);
         await().failFast(() -> !launcher.isAlive()).until(() -> Http.to(managementPort).get("/health/ready").status() == 200);
         Path log = work.resolve("lockstep-server/log/server.log");
+        assertEquals(List.of(), Files.readAllLines(log).stream()
+            .filter(line -> line.matches(".* (TRACE|DEBUG|INFO) +\\[org.jboss.as.server.deployment.*")).toList());
         Visitor visitor = Visitor.withTls(port, keys, "of the keys");
         StockComparison comparison = new StockComparison(StockComparison.Server.ARCHIVE, visitor, log);
 
