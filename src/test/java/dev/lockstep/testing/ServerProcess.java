@@ -100,9 +100,7 @@ public final class ServerProcess implements AutoCloseable {
                 .with("LOCKSTEP_RETENTION_INTERVAL_MS", "200").with("LOCKSTEP_PARTITION_CLEANUP_INTERVAL_S", "1")
                 .with("LOCKSTEP_TIMERS_BACKOFF_MIN_MS", "200").with("LOCKSTEP_TIMERS_BACKOFF_MAX_MS", "400").with("LOCKSTEP_LANES", "4");
             Runtime.getRuntime().addShutdownHook(new Thread(shared::close));
-        } else if (shared.process != null) {
-            // for its restarts
-            SharedClasses.keep(shared.process.toHandle());
+            SharedClasses.takeFrom(shared.start());
         }
         if (shared.process == null || !shared.process.isAlive()) {
             shared.start();
@@ -340,9 +338,6 @@ public final class ServerProcess implements AutoCloseable {
     public void close() {
         try (LocalPostgres own = postgres) {
             if (process != null) {
-                if (sharesClasses()) {
-                    SharedClasses.keep(process.toHandle());
-                }
                 stop();
             }
         } finally {

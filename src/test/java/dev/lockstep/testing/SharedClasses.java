@@ -19,9 +19,9 @@ final class SharedClasses {
             "-Xlog:cds=off,cds+dynamic=off");
     }
 
-    /** Keeps the classes of a server that has done some work, if it is the first of all forks. */
-    static void keep(ProcessHandle server) {
-        if (!server.isAlive() || !FOLDER.toFile().mkdir()) {
+    /** Keeps the classes of a server if it is the first of all forks. It is then killed, because a JVM can crash after such a dump. */
+    static void takeFrom(ServerProcess server) {
+        if (!FOLDER.toFile().mkdir()) {
             return;
         }
         Path part = FOLDER.resolve("part.jsa");
@@ -33,5 +33,6 @@ final class SharedClasses {
         } catch (IOException e) {
             System.getLogger(SharedClasses.class.getName()).log(System.Logger.Level.INFO, "servers start without shared classes: {0}", e);
         }
+        server.kill9();
     }
 }

@@ -8,7 +8,6 @@ import org.jboss.arquillian.container.spi.client.protocol.metadata.ProtocolMetaD
 import org.jboss.arquillian.container.spi.context.annotation.DeploymentScoped;
 import org.jboss.arquillian.container.spi.event.DeployDeployment;
 import org.jboss.arquillian.container.spi.event.UnDeployDeployment;
-import org.jboss.arquillian.container.spi.event.container.BeforeStop;
 import org.jboss.arquillian.core.api.InstanceProducer;
 import org.jboss.arquillian.core.api.annotation.Inject;
 import org.jboss.arquillian.core.api.annotation.Observes;
@@ -59,13 +58,6 @@ public final class TestServer implements LoadableExtension {
         if ("arquillian-payara-micro.xml".equals(System.getProperty("arquillian.xml"))) {
             PayaraMicro.scriptsForLoopback();
         }
-    }
-
-    /** For the next run of a single test. */
-    void keepClasses(@Observes BeforeStop event) {
-        String base = "-Djboss.server.base.dir=" + System.getProperty("test.server.base");
-        ProcessHandle.current().children().filter(child -> child.info().commandLine().orElse("").contains(base))
-            .forEach(SharedClasses::keep);
     }
 
     void deploy(@Observes(precedence = AFTER_ARQUILLIAN) EventContext<DeployDeployment> context) throws DeploymentException {
