@@ -178,7 +178,7 @@ class SpringShopIT {
     }
 
     private long pending(String queue) {
-        return reader().get("/api/v1/resources/queues/" + queue + "/depth?group=shop").json().get("pending").asLong();
+        return reader().get("/api/v1/resources/queues/" + queue + "/depth").json().get("pending").asLong();
     }
 
     private Http reader() {
