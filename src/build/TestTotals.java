@@ -30,7 +30,7 @@ final class TestTotals {
         System.out.println("Unit tests: " + unit);
         System.out.println("Integration tests: " + integration);
         if (arguments[1].contains("/quick/")) {
-            System.out.println("These were a few of the integration tests. `mvn verify -Prelease` runs them all.");
+            System.out.println("These were a few of the integration tests. `mvn verify -Pfull` runs those of CI.");
         }
     }
 

@@ -16,9 +16,11 @@
     <test.deadlines.phase>none</test.deadlines.phase>
     <test.unit.phase>test</test.unit.phase>
     <test.includes>dev/lockstep/quick/*Suite.java</test.includes>
-    <!-- the tag of the tests that are left out, and a further pattern of classes -->
+    <!-- the tags of the tests that run and of those that are left out, and a further pattern of classes -->
+    <test.tags/>
     <test.excluded>release</test.excluded>
     <test.includes.more>${test.includes}</test.includes.more>
+    <test.repeats>false</test.repeats>
     <test.directory>${output.directory}/it-${surefire.forkNumber}</test.directory>
     <!-- the optimising compiler costs a short test run more than it gains. Tests block in the common pool, which has one thread on two cores -->
     <test.jvm>-Djava.util.concurrent.ForkJoinPool.common.parallelism=64 -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:SweeperThreshold=50 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576</test.jvm>
@@ -201,6 +203,7 @@
         </executions>
         <configuration>
           <includes><include>${test.includes}</include><include>${test.includes.more}</include></includes>
+          <groups>${test.tags}</groups>
           <excludedGroups>${test.excluded}</excludedGroups>
           <!-- Most tests wait more than they compute. Each fork has a server and a PostgreSQL of its own. -->
           <forkCount>${test.forks}</forkCount>
@@ -220,7 +223,7 @@
           </environmentVariables>
           <systemPropertyVariables>
             <test.tier>${test.tier}</test.tier>
-            <test.excluded>${test.excluded}</test.excluded>
+            <test.repeats>${test.repeats}</test.repeats>
             <test.includes>${test.includes}</test.includes>
             <test.server.home>${server.directory}</test.server.home>
             <test.wildfly.home>${output.directory}/wildfly-${version.wildfly}</test.wildfly.home>
@@ -280,14 +283,27 @@
         <failsafe.printSummary>true</failsafe.printSummary>
       </properties>
     </profile>
-    <!-- `mvn verify -Prelease`: those, the tests with @Tag("release"), and the classes named *BeforeRelease -->
+    <!-- `mvn verify -Prepetitions`: the same, with other versions, frameworks and sizes -->
+    <profile>
+      <id>repetitions</id>
+      <properties>
+        <test.tier>full</test.tier>
+        <test.includes>**/*IT.java</test.includes>
+        <test.repeats>true</test.repeats>
+        <test.deadlines.phase>integration-test</test.deadlines.phase>
+        <failsafe.printSummary>true</failsafe.printSummary>
+      </properties>
+    </profile>
+    <!-- `mvn verify -Prelease`: the integration tests that CI leaves out, and those that prepare a server for them -->
     <profile>
       <id>release</id>
       <properties>
         <test.tier>full</test.tier>
         <test.includes>**/*IT.java</test.includes>
         <test.includes.more>**/*BeforeRelease.java</test.includes.more>
+        <test.tags>release,prepares-release</test.tags>
         <test.excluded/>
+        <test.repeats>true</test.repeats>
         <test.deadlines.phase>integration-test</test.deadlines.phase>
         <failsafe.printSummary>true</failsafe.printSummary>
       </properties>
@@ -300,6 +316,7 @@
         <test.tier>full</test.tier>
         <test.includes>${it.test}</test.includes>
         <test.excluded/>
+        <test.repeats>true</test.repeats>
         <test.deadlines.phase>none</test.deadlines.phase>
         <failsafe.printSummary>true</failsafe.printSummary>
       </properties>
@@ -354,6 +371,7 @@
         <test.forks>1</test.forks>
         <test.tier>full</test.tier>
         <test.excluded/>
+        <test.repeats>true</test.repeats>
         <test.deadlines.phase>none</test.deadlines.phase>
         <!-- the classes are the ones that the build without this profile tests -->
         <test.unit.phase>none</test.unit.phase>

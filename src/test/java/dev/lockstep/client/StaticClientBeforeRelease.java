@@ -30,11 +30,13 @@ import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.importer.ExplodedImporter;
 import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A WAR bundles the client, and keeps one in a static field. */
 @ArquillianTest
 @RunAsClient
+@Tag("release")
 class StaticClientBeforeRelease {
     private static final String NAME = "static-client";
 

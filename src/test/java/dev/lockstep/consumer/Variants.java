@@ -47,7 +47,7 @@ public final class Variants {
         Stream.of(drivers).forEach(driver -> driver.database().execute(JobRow.TABLE));
         Pattern chosen = Pattern.compile(System.getProperty("consumers", ""));
         return new Variants(Stream.of(drivers).flatMap(driver -> driver.variants().stream().map(variant -> new Choice(driver, variant)))
-            .filter(choice -> Tier.includesRelease() || !choice.driver().isRepetition(choice.variant()))
+            .filter(choice -> Tier.repeats() || !choice.driver().isRepetition(choice.variant()))
             .filter(choice -> chosen.matcher(choice.toString()).find()), false);
     }
 

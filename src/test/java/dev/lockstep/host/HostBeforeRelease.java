@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What {@code DistributionIT} leaves out of the protection of applications: a restart, further hosts, and further kinds of protection. */
 @NullMarked
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("release")
 class HostBeforeRelease {
     private static final ServerProcess SERVER = ServerProcess.named("host").withHeap("1g")
         .with("LOCKSTEP_APPLICATION_MAX_JSON_BYTES", "12000000");

@@ -16,6 +16,7 @@ import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An application's servlets, resources and constraints, packed into Lockstep's WAR. */
 @NullMarked
+@Tag("release")
 class OverlayBeforeRelease {
     private static final ServerProcess SERVER = ServerProcess.named("overlay");
     private static final Visitor VISITOR = Visitor.of(SERVER.httpPort());

@@ -6,7 +6,7 @@ import org.junit.platform.suite.api.SelectClasses;
 import org.junit.platform.suite.api.Suite;
 
 /** The tests of {@link TokensAndCells}. */
-@Suite
+@Suite(failIfNoTests = false)
 @SelectClasses(names = {"dev.lockstep.platform.cell.CellsIT", "dev.lockstep.platform.cell.OneAddressIT",
     "dev.lockstep.platform.security.HiddenPayloadsIT", "dev.lockstep.worker.LoggedFailuresIT"})
 public class TokensAndCellsIT {

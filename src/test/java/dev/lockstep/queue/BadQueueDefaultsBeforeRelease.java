@@ -9,10 +9,12 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Invalid defaults for queues stop the start like any other invalid setting. */
 @NullMarked
+@Tag("release")
 class BadQueueDefaultsBeforeRelease {
     private static final String STARTED_WITH_ERRORS = "WFLYSRV0026";
 

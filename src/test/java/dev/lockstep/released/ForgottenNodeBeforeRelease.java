@@ -12,9 +12,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node of 1.7.0 would destroy encrypted dead letters, so today's release does not start beside it. */
+@Tag("release")
 class ForgottenNodeBeforeRelease {
     private static final String VERSION = "select max(version::integer) from lockstep.flyway_schema_history";
     private static final String QUEUE = "vault";

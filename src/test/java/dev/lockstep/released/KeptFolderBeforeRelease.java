@@ -19,11 +19,13 @@ import java.util.List;
 import java.util.Map;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The image of the latest release, and then today's, run on one {@code LOCKSTEP_WORK_DIR}. */
+@Tag("release")
 class KeptFolderBeforeRelease {
     private final TestDatabase database = TestDatabase.create("kept_folder");
     private final int port = FreePorts.next();

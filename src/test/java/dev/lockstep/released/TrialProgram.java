@@ -23,7 +23,7 @@ record TrialProgram(String name, Path expected) {
 
     /** CI leaves out the programs of earlier trials, whose output is in the subfolder {@code earlier}. */
     static List<TrialProgram> tested() throws IOException {
-        try (Stream<Path> files = Files.walk(EXPECTED, Tier.includesRelease() ? 2 : 1)) {
+        try (Stream<Path> files = Files.walk(EXPECTED, Tier.repeats() ? 2 : 1)) {
             return files.filter(Files::isRegularFile).sorted()
                 .map(file -> new TrialProgram(file.toFile().getName().replace(".txt", ""), file)).toList();
         }

@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The log of a real embedded PostgreSQL. */
 @NullMarked
+@Tag("release")
 class PostgresLogBeforeRelease {
     private static final long TOO_LONG = 51L << 20;
 

@@ -73,7 +73,7 @@ class SpringJmsCrashIT extends OnSharedServer {
     @SpringTest(BootVersion.THREE)
     void everyOrderHasOnePaymentAndOneReceipt() throws Exception {
         database.execute("drop table if exists jms_book; create table jms_book (kind text, id text)");
-        for (int kills = Tier.includesRelease() ? 5 : 2; kills > 0; kills--) {
+        for (int kills = Tier.repeats() ? 5 : 2; kills > 0; kills--) {
             int before = book("receipt").size();
             Process shop = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
                 "-Dtest.http.port=" + Integer.getInteger("test.http.port"), "-cp", BootVersion.classPath(), Shop.class.getName(), name)

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 
         @Override
         public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
-            boolean runsAll = Tier.includesRelease() || !Tier.isQuick() && DIFFERING.contains(context.getRequiredTestClass());
+            boolean runsAll = Tier.repeats() || !Tier.isQuick() && DIFFERING.contains(context.getRequiredTestClass());
             return Stream.of(context.getRequiredTestMethod().getAnnotation(SpringTest.class).value())
                 .limit(runsAll ? Long.MAX_VALUE : 1).map(Run::new);
         }

@@ -2,8 +2,12 @@ package dev.lockstep.testing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.ShortPayaraSuite;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -34,6 +38,19 @@ class SuiteMembersTest {
 
         assertEquals(List.of(), Stream.of(ShortPayaraSuite.class.getAnnotation(Select.class).value())
             .filter(selector -> !found.contains("'" + selector.replaceAll("^.*[:#]|\\(.*", "") + "'")).toList());
+    }
+
+    /** No command would run it otherwise. */
+    @Test
+    void eachClassForTheReleaseHasItsTag() throws IOException {
+        try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
+            List<Path> classes = files.filter(file -> file.toString().endsWith("BeforeRelease.java")).toList();
+
+            assertFalse(classes.isEmpty());
+            for (Path file : classes) {
+                assertTrue(Files.readAllLines(file).contains("@Tag(\"release\")"), file::toString);
+            }
+        }
     }
 
     private static List<String> tests(boolean suitesRun, List<String> classes) {

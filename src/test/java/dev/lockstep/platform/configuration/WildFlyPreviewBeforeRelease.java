@@ -23,12 +23,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /** WildFly Preview, which is Jakarta EE 11, as it is distributed. It starts once, and gets Lockstep from the installer. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("release")
 class WildFlyPreviewBeforeRelease {
     private static StockWildFly wildFly;
 

@@ -63,11 +63,11 @@ interface BadDays {
 
     /** CI takes one day, because each needs two large backlogs. */
     static List<Day> days() {
-        return Tier.includesRelease() ? List.of(Day.values()) : List.of(Day.RETRIES_ARE_DUE);
+        return Tier.repeats() ? List.of(Day.values()) : List.of(Day.RETRIES_ARE_DUE);
     }
 
     static List<Day> daysOfRetention() {
-        return Tier.includesRelease() ? List.of(Day.RETRIES_WAIT, Day.JOBS_ARE_LEASED, Day.LEASES_HAVE_EXPIRED) : List.of(Day.RETRIES_WAIT);
+        return Tier.repeats() ? List.of(Day.RETRIES_WAIT, Day.JOBS_ARE_LEASED, Day.LEASES_HAVE_EXPIRED) : List.of(Day.RETRIES_WAIT);
     }
 
     @ParameterizedTest

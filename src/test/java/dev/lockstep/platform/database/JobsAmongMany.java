@@ -31,7 +31,7 @@ interface JobsAmongMany {
     @ValueSource(booleans = {true, false})
     default void theCallsForAJobReadAsFewRowsAmongManyAsAmongFew(boolean ordered) {
         long amongFew = rowsOfCalls(backlog(100, ordered));
-        long amongMany = rowsOfCalls(backlog(Tier.includesRelease() ? 100_000 : 3000, ordered));
+        long amongMany = rowsOfCalls(backlog(Tier.repeats() ? 100_000 : 3000, ordered));
 
         // the refills of pops read a few rows meanwhile
         assertTrue(amongFew >= 2 * ROUNDS && amongMany <= amongFew + ROUNDS, amongFew + " rows among few, and " + amongMany);
