@@ -73,7 +73,11 @@ public final class StockWildFly implements AutoCloseable {
     /** Returns when the server runs again. */
     public void reload() {
         long before = starts();
-        execute("reload", request -> { });
+        try {
+            execute("reload", request -> { });
+        } catch (UncheckedIOException closedBeforeItsAnswer) {
+            // the reload closes the management connection, and the log shows whether it has happened
+        }
         await().untilAsserted(() -> assertTrue(starts() > before));
         awaitRunning();
     }
