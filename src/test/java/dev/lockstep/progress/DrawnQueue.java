@@ -61,7 +61,8 @@ final class DrawnQueue {
 
     void create() {
         call("DELETE", "resources/queues/" + name, null);
-        configure(Map.of("ordered", isOrdered, "retryLimit", 1000));
+        // running beans may have created their queue again, with the retention of JMS, which would leave a rewind nothing to deliver
+        configure(Map.of("ordered", isOrdered, "retryLimit", 1000, "retentionEnabled", false));
         configure(limits);
         for (Group group : groups) {
             nodes.register(group);
