@@ -40,7 +40,7 @@ public final class FieldLosses {
             for (Field field : suspect.hidden()) {
                 Object sent = content(field, suspect.value());
                 if (sent != null && (copy == null ? isData(sent) && !suspect.hasComputed() : differs(sent, content(field, copy)))) {
-                    throw new IllegalArgumentException("cannot be written as JSON: " + HiddenFields.loss(field));
+                    throw new IllegalArgumentException(HiddenFields.loss(field));
                 }
             }
         }

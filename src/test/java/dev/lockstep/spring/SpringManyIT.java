@@ -86,7 +86,7 @@ class SpringManyIT extends OnSharedServer {
         application.with("lockstep.listener.messages-per-transaction", 3);
         try (Output output = new Output()) {
             assertMostInATransaction(1, new TestQueue(), OneByOne.class);
-            List<String> warnings = output.linesWith("messagesPerTransaction now needs");
+            List<String> warnings = output.linesWith("messagesPerTransaction needs");
             assertTrue(warnings.size() == 1 && warnings.get(0).contains("handle(List<String> messages)"), warnings::toString);
         }
     }
