@@ -248,7 +248,7 @@ class SpringJoinedIT extends OnSharedServer {
 
     private void anAttributeWithoutEqualsIsNoChange() {
         Map<String, Consumer<Note>> listeners = Map.of("reads", note -> { }, "renames", note -> note.name = "another",
-            "edits", note -> note.text.content = "another");
+            "edits", note -> note.text.content = "another", "edits JSON", note -> note.settings.theme = "light");
         listeners.forEach((name, listener) -> inMethod(() -> {
             Note note = new Note();
             context.getBean(Entities.class).entities.persist(note);
@@ -257,7 +257,7 @@ class SpringJoinedIT extends OnSharedServer {
                 push(name);
             })));
         }));
-        assertEquals(2, context.getBean(Events.class).failures.size());
+        assertEquals(3, context.getBean(Events.class).failures.size());
         assertStored(List.of(), List.of("reads"));
     }
 
@@ -339,7 +339,8 @@ class SpringJoinedIT extends OnSharedServer {
         storeAndChangeAgain((note, n) -> note.paidAt = Instant.ofEpochSecond(n, 123_456_789));
         storeAndChangeAgain((note, n) -> note.total = new BigDecimal(n + ".785"));
         storeAndChangeAgain((note, n) -> note.text.content = "text " + n);
-        assertStored(List.of(), Collections.nCopies(4, "stored"));
+        storeAndChangeAgain((note, n) -> note.settings.theme = "theme " + n);
+        assertStored(List.of(), Collections.nCopies(5, "stored"));
     }
 
     private void storeAndChangeAgain(ObjIntConsumer<Note> change) {
