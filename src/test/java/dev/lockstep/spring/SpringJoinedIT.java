@@ -92,6 +92,12 @@ class SpringJoinedIT extends OnSharedServer {
     }
 
     @SpringTest
+    void withJpaAndJms() {
+        check(startWithJpa(withPool(true).withJms(), true), this::aCallbacksSendAfterAnEntityIsRefused,
+            this::aCallbackThatOnlyReadsEntitiesSendsAtOnce);
+    }
+
+    @SpringTest
     void withJpaWithoutAutocommit() {
         check(startWithJpa(new Application(), false), this::aListenerOfHibernateMayPushAfterTheCommit,
             this::aChangeThatAnotherTransactionHasStoredIsNotLost, this::aCaughtFailureThatHasOnlyReadCostsNothing,
@@ -244,6 +250,23 @@ class SpringJoinedIT extends OnSharedServer {
             persist("order");
         }))));
         assertStored(List.of(), List.of());
+    }
+
+    private void aCallbacksSendAfterAnEntityIsRefused() {
+        assertSays("REQUIRES_NEW", assertThrows(RuntimeException.class, () -> inCallback(() -> {
+            persist("order");
+            send("job");
+        })));
+        assertStored(List.of(), List.of());
+    }
+
+    private void aCallbackThatOnlyReadsEntitiesSendsAtOnce() {
+        inMethod(() -> {
+            persist("order");
+            context.getBean(Entities.class).entities.persist(new Note());
+            inCallback(() -> send("job"));
+        });
+        assertStored(List.of("order"), List.of("job"));
     }
 
     private void anAttributeWithoutEqualsIsNoChange() {
