@@ -71,13 +71,13 @@ final class BeanHooks implements SmartInstantiationAwareBeanPostProcessor {
     /** The proxy of a bean with a circular reference passes only here. */
     @Override
     public Object getEarlyBeanReference(Object bean, String name) {
-        ImplicitIsolation.advise(bean);
+        TransactionalAdvice.addTo(bean);
         return bean;
     }
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-        ImplicitIsolation.advise(bean);
+        TransactionalAdvice.addTo(bean);
         if (bean instanceof ConfigurableTransactionManager manager) {
             if (!manager.getTransactionExecutionListeners().isEmpty()) {
                 addListener(manager, CommitCheck.AFTER_LISTENERS);

@@ -21,7 +21,7 @@ enum ConnectionState {
 
     /** If the driver cannot be unwrapped, this runs a statement instead, and never returns {@code IDLE}. */
     static ConnectionState of(Connection connection) throws SQLException {
-        if (HAS_DRIVER && connection.isWrapperFor(BaseConnection.class)) {
+        if (isOfDriver(connection)) {
             TransactionState state = connection.unwrap(BaseConnection.class).getTransactionState();
             return state == TransactionState.FAILED ? ABORTED : state == TransactionState.IDLE ? IDLE : OPEN;
         }
@@ -29,6 +29,11 @@ enum ConnectionState {
             statement.execute("select 1");
             return OPEN;
         }
+    }
+
+    /** Whether the connection is, or wraps, one of PostgreSQL's driver. */
+    static boolean isOfDriver(Connection connection) throws SQLException {
+        return HAS_DRIVER && connection.isWrapperFor(BaseConnection.class);
     }
 
     static boolean isIdle(Connection connection) {

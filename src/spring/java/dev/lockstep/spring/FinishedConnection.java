@@ -18,8 +18,8 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Stands in for the connection holder of a finished transaction while its event listeners run. Only the holder learns when a method joins
- * this transaction, and when that method fails.
+ * Stands in for the connection holder of a finished transaction while its event listeners run. The holder learns when a method that has
+ * joined this transaction uses the connection, and when it fails.
  */
 @NullMarked
 final class FinishedConnection extends ConnectionHolder {
@@ -68,10 +68,15 @@ final class FinishedConnection extends ConnectionHolder {
         return transaction;
     }
 
-    /** Binds the original holder again, and returns its data source. */
-    DataSource unbind() {
+    /** Binds the original holder again, when all event listeners have run. */
+    void end() {
         rebind(database, original);
-        return database;
+        if (transaction.hasPushedAfterCommit() || (method != null && method.hasSeenPush())) {
+            LatePushes.commitRemainingSql(original);
+        }
+        if (transaction.hasPushedAfterCommit()) {
+            LatePushes.warnOfLostEntities(database);
+        }
     }
 
     /**
@@ -83,6 +88,11 @@ final class FinishedConnection extends ConnectionHolder {
             method = nextMethod().register();
         }
         return running();
+    }
+
+    /** Finds a method before it uses the connection, which may happen in another manager's transaction or in one of its own callbacks. */
+    static void noteMethodStart() {
+        all().filter(finished -> !finished.hidesMethod()).forEach(FinishedConnection::method);
     }
 
     private Optional<JoinedMethod> running() {

@@ -1,57 +1,26 @@
 package dev.lockstep.spring;
 
-import java.io.Serializable;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.util.Objects;
+import java.util.function.IntSupplier;
 import javax.sql.DataSource;
-import org.aopalliance.intercept.MethodInterceptor;
-import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.Advisor;
-import org.springframework.aop.PointcutAdvisor;
-import org.springframework.aop.framework.Advised;
-import org.springframework.aop.framework.AopProxyUtils;
-import org.springframework.aop.support.AopUtils;
-import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
-import org.springframework.transaction.interceptor.TransactionAttribute;
-import org.springframework.transaction.interceptor.TransactionInterceptor;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * Fails the transaction of a listener that has declared none, if a {@code @Transactional} method joins it and asks for a stricter
- * isolation. Spring reports no join, so advice inside the method's {@link TransactionInterceptor} looks. A {@code TransactionTemplate}
- * stays unseen.
+ * isolation.
  */
 @NullMarked
 final class ImplicitIsolation implements TransactionSynchronization {
     /** Not found among the synchronizations, because another manager's transaction hides those from a method that joins this one. */
     private static final ThreadLocal<@Nullable ImplicitIsolation> CURRENT = new ThreadLocal<>();
-
-    /** Serializable, as the proxy of a bean in an HTTP session must be. */
-    private record Check(TransactionInterceptor transactional) implements MethodInterceptor, Serializable {
-        @Override
-        public @Nullable Object invoke(MethodInvocation call) throws Throwable {
-            ImplicitIsolation current = CURRENT.get();
-            if (current != null) {
-                Object target = call.getThis();
-                TransactionAttribute asked = Objects.requireNonNull(transactional.getTransactionAttributeSource())
-                    .getTransactionAttribute(call.getMethod(), target == null ? null : AopUtils.getTargetClass(target));
-                current.require(asked == null ? TransactionDefinition.ISOLATION_DEFAULT : asked.getIsolationLevel(), call.getMethod());
-            }
-            try {
-                return call.proceed();
-            } catch (Throwable thrown) {
-                CommitCheck.noteFailure(thrown);
-                throw thrown;
-            }
-        }
-    }
 
     private final TransactionDefinition definition;
     private final DataSource database;
@@ -67,17 +36,11 @@ final class ImplicitIsolation implements TransactionSynchronization {
         this.isImplicit = isImplicit;
     }
 
-    /** Adds the advice to a transactional proxy, such as a repository of Spring Data, also behind other proxies. */
-    static void advise(@Nullable Object bean) {
-        if (!(bean instanceof Advised proxy)) {
-            return;
-        }
-        advise(AopProxyUtils.getSingletonTarget(proxy));
-        Advisor[] advisors = proxy.getAdvisors();
-        for (int i = advisors.length - 1; i >= 0 && !proxy.isFrozen() && !(advisors[i].getAdvice() instanceof Check); i--) {
-            if (advisors[i] instanceof PointcutAdvisor matching && matching.getAdvice() instanceof TransactionInterceptor transactional) {
-                proxy.addAdvisor(i + 1, new DefaultPointcutAdvisor(matching.getPointcut(), new Check(transactional)));
-            }
+    /** Called at the start of each {@code @Transactional} method. The level is asked for only under a watched transaction. */
+    static void check(Method method, IntSupplier level) {
+        ImplicitIsolation current = CURRENT.get();
+        if (current != null) {
+            current.require(level.getAsInt(), method);
         }
     }
 

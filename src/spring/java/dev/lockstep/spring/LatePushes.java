@@ -2,6 +2,7 @@ package dev.lockstep.spring;
 
 import dev.lockstep.internal.OpenConnectionRepository;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -10,10 +11,11 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Commits the pushes of {@code afterCommit} callbacks, which a pool without autocommit would silently roll back. */
+/** Commits the work of callbacks and event listeners that have pushed, which a pool without autocommit would silently roll back. */
 @NullMarked
 final class LatePushes implements TransactionSynchronization {
     private static final Log LOG = LogFactory.getLog(LatePushes.class);
@@ -61,6 +63,18 @@ final class LatePushes implements TransactionSynchronization {
             }
             return null;
         });
+    }
+
+    /** A pool without autocommit would keep the event listeners' pushes, but roll back their SQL after the last one. */
+    static void commitRemainingSql(ConnectionHolder holder) {
+        try {
+            Connection connection = holder.getConnection();
+            if (!connection.getAutoCommit()) {
+                connection.commit();
+            }
+        } catch (SQLException e) {
+            LOG.error("The SQL that event listeners have run after their last push could not be committed", e);
+        }
     }
 
     /** Throws nothing, because the caller would repeat a transaction that has committed. */

@@ -8,6 +8,8 @@ import org.jspecify.annotations.NullMarked;
 /** Sets savepoints in plain SQL, because some pools lose track of an open transaction after JDBC's savepoint methods. */
 @NullMarked
 final class Savepoints {
+    private static final String BEFORE_RELEASE = "lockstep_release";
+
     private Savepoints() {
     }
 
@@ -17,6 +19,16 @@ final class Savepoints {
 
     static void release(Connection connection, String name) throws SQLException {
         execute(connection, "release savepoint " + name);
+    }
+
+    /** The application may have ended the transaction of the savepoint, and its next one must not be aborted. */
+    static void releaseIfPresent(Connection connection, String name) throws SQLException {
+        set(connection, BEFORE_RELEASE);
+        try {
+            release(connection, name);
+        } catch (SQLException isGone) {
+            rollBackTo(connection, BEFORE_RELEASE);
+        }
     }
 
     static void rollBackTo(Connection connection, String name) throws SQLException {

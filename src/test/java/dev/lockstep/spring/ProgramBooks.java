@@ -3,15 +3,16 @@ package dev.lockstep.spring;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * What a {@link Program} has done, and the rule for what it may have stored: the rows and messages of a declared transaction are all
  * stored, or none. The manual names three exceptions:
  *
  * <ul>
- *   <li>a method that an {@code afterCommit} callback calls is treated like the callback
+ *   <li>a template that an {@code afterCommit} callback calls is treated like the callback
  *   <li>SQL that runs with autocommit before a method's first push is stored at once
- *   <li>another manager's transaction in a joined method commits its own rows and messages, unless that method has pushed before
+ *   <li>another manager's transaction in a joined template commits its own rows and messages, unless that template has pushed before
  * </ul>
  *
  * <p>A JMS send outside a transaction, or in a read-only one, is stored whatever becomes of the rows. So is a request whose sender waits,
@@ -30,6 +31,7 @@ final class ProgramBooks {
         final boolean hasOtherManager;
         /** Whether a JMS send in it must commit with it, or be refused. */
         boolean bindsJms = true;
+        boolean isAnnotated;
         boolean hasFailed;
         boolean hasPushed;
         /** Something has gone wrong in it, so it may be refused. */
@@ -64,6 +66,8 @@ final class ProgramBooks {
         boolean isSentAlone;
         boolean wasRowFirst;
         boolean isInFailedMethod;
+        /** Whether the callback has made it in an annotated method that has failed. */
+        boolean isUndone;
 
         private Entry(String name, Declared declared, boolean isInCallback) {
             this.name = name;
@@ -75,6 +79,7 @@ final class ProgramBooks {
     private final List<Entry> entries = new ArrayList<>();
     private final List<String> faults = new ArrayList<>();
     private boolean hasReportedLoss;
+    private boolean hasFailingSql;
 
     Entry enter(String name, Declared declared, boolean isInCallback) {
         entries.add(new Entry(name, declared, isInCallback));
@@ -91,12 +96,19 @@ final class ProgramBooks {
         return entries.size();
     }
 
-    void noteFailedMethod(int firstEntry) {
-        entries.subList(firstEntry, entries.size()).forEach(entry -> entry.isInFailedMethod = true);
+    void noteFailedMethod(int firstEntry, Predicate<Entry> isUndone) {
+        for (Entry entry : entries.subList(firstEntry, entries.size())) {
+            entry.isInFailedMethod = true;
+            entry.isUndone |= isUndone.test(entry);
+        }
     }
 
     void noteReportedLoss() {
         hasReportedLoss = true;
+    }
+
+    void noteFailingSql() {
+        hasFailingSql = true;
     }
 
     void noteWrongRefusal(RuntimeException refusal) {
@@ -139,14 +151,14 @@ final class ProgramBooks {
     }
 
     /**
-     * A listener's push commits at once, with its earlier SQL. A callback's commits with all its SQL, unless its method fails or the log
-     * reports its loss.
+     * A listener's push commits at once, with its earlier SQL. Its later SQL commits unless a statement fails. A callback's push commits
+     * with all its SQL, unless its method fails or the log reports its loss.
      */
     private boolean isAllowedWithoutTransaction(Entry entry, boolean row, boolean message) {
         if (entry.isInCallback) {
-            return (message || hasReportedLoss || entry.isInFailedMethod)
+            return (entry.isUndone ? !message : message || hasReportedLoss || entry.isInFailedMethod)
                 && (!entry.isJdbc || row == message || row && entry.isAutocommitted);
         }
-        return message && (row || !entry.isJdbc || !entry.wasRowFirst);
+        return message && (row || !entry.isJdbc || !entry.wasRowFirst && hasFailingSql);
     }
 }

@@ -11,13 +11,16 @@ import jakarta.persistence.EntityManager;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.dao.InvalidDataAccessApiUsageException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.Isolation;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.event.TransactionPhase;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
@@ -31,11 +34,16 @@ final class ProgramRun {
     /** The {@code entities} are null without JPA. With autocommit, a push in an {@code afterCommit} callback is refused. */
     record Beans(LockstepTemplate lockstep, JdbcTemplate jdbc, EntityManager entities, PlatformTransactionManager manager,
                  PlatformTransactionManager otherManager, ApplicationEventPublisher events, String queue,
-                 boolean hasAutocommitInCallbacks, JmsSenders jms, Isolated isolated) {
+                 boolean hasAutocommitInCallbacks, JmsSenders jms, Annotated annotated) {
     }
 
-    /** Lockstep sees the isolation of an annotation, but not that of a template. */
-    static class Isolated {
+    /** Lockstep sees the start and the isolation of an annotated method, but not those of a template. */
+    static class Annotated {
+        @Transactional
+        public void plain(Runnable body) {
+            body.run();
+        }
+
         @Transactional(isolation = Isolation.REPEATABLE_READ)
         public void repeatableRead(Runnable body) {
             body.run();
@@ -76,6 +84,7 @@ final class ProgramRun {
     /** The transaction of the listener, if one runs the program. */
     final Declared ofListener = new Declared(null, true, false);
     private final Beans beans;
+    private final Map<Entry, Place> places = new HashMap<>();
     /** After a failed statement or an entity that nobody writes, a finished transaction's connection may be refused. */
     private boolean isSpoilt;
     /** Whether the program has saved an entity outside a real transaction. A send behind it may be refused, although it goes alone. */
@@ -169,14 +178,19 @@ final class ProgramRun {
     }
 
     private Entry enter(int id, Place place) {
-        return books.enter(program.seed() + "-" + id, place.declared(), place.isInCallback());
+        Entry entry = books.enter(program.seed() + "-" + id, place.declared(), place.isInCallback());
+        places.put(entry, place);
+        return entry;
     }
 
     private void act(Action action) {
         isSpoilt |= action == Action.FAILING_SQL || action == Action.FAILING_PUSH;
         switch (action) {
             case READ -> beans.jdbc().execute("select 1");
-            case FAILING_SQL -> beans.jdbc().execute("select 1 / 0");
+            case FAILING_SQL -> {
+                books.noteFailingSql();
+                beans.jdbc().execute("select 1 / 0");
+            }
             case FAILING_PUSH -> beans.lockstep().push("no-such-queue", 1);
             default -> throw new IllegalStateException("the program fails");
         }
@@ -333,9 +347,9 @@ final class ProgramRun {
             Runnable body = () -> runBody((DefaultTransactionStatus) TransactionAspectSupport.currentTransactionStatus());
             try {
                 switch (method.isolation()) {
-                    case REPEATABLE_READ -> beans.isolated().repeatableRead(body);
-                    case SERIALIZABLE -> beans.isolated().serializable(body);
-                    default -> runInTemplate();
+                    case REPEATABLE_READ -> beans.annotated().repeatableRead(body);
+                    case SERIALIZABLE -> beans.annotated().serializable(body);
+                    default -> runWithDefaultIsolation(body);
                 }
             } catch (RuntimeException failure) {
                 if (!hasBegun && String.valueOf(failure.getMessage()).contains("@Transactional(isolation")) {
@@ -349,7 +363,17 @@ final class ProgramRun {
             }
         }
 
-        private void runInTemplate() {
+        /** Programs with an odd seed annotate their plain methods. */
+        private boolean isAnnotated() {
+            return method.isolation() != Isolation.DEFAULT || program.seed() % 2 == 1 && method.propagation() == Propagation.REQUIRED
+                && !method.hasOtherManager() && !method.isReadOnly();
+        }
+
+        private void runWithDefaultIsolation(Runnable body) {
+            if (isAnnotated()) {
+                beans.annotated().plain(body);
+                return;
+            }
             TransactionTemplate template = new TransactionTemplate(method.hasOtherManager() ? beans.otherManager() : beans.manager());
             template.setPropagationBehavior(method.propagation().value());
             template.setReadOnly(method.isReadOnly());
@@ -390,13 +414,15 @@ final class ProgramRun {
             if (around == null) {
                 return outer.isInCallback() ? outer : declare(false, outer.isPlain(), outer.isPlain() || status.isNewTransaction());
             }
-            around.root().isSplit |= status.isNewTransaction() && !around.root().isReal && !around.root().hasPushed;
+            Declared root = around.root();
+            root.isSplit |= status.isNewTransaction() && !root.isReal && !root.hasPushed && !root.isAnnotated;
             return status.hasSavepoint() ? new Place(new Declared(around, false, false), false, outer.isPlain()) : outer;
         }
 
         private Place declare(boolean isReal, boolean isPlain, boolean bindsJms) {
             Declared declared = new Declared(null, isReal, method.hasOtherManager());
             declared.bindsJms = bindsJms;
+            declared.isAnnotated = isAnnotated();
             return new Place(declared, false, isPlain);
         }
 
@@ -414,7 +440,7 @@ final class ProgramRun {
 
         private void fail() {
             books.noteFailure(place.declared());
-            books.noteFailedMethod(firstEntry);
+            books.noteFailedMethod(firstEntry, entry -> isAnnotated() && places.get(entry) == place);
             if (declares()) {
                 place.declared().hasFailed = true;
             }

@@ -1,21 +1,26 @@
 package dev.lockstep.spring;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
+import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.function.Executable;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -24,6 +29,13 @@ import org.springframework.transaction.support.TransactionTemplate;
 class SpringCallbacksIT extends OnSharedServer {
     @AutoConfigurationPackage(basePackageClasses = Row.class)
     static class Entities {
+    }
+
+    static class Service {
+        @Transactional
+        public void call(Executable body) throws Throwable {
+            body.execute();
+        }
     }
 
     private ConfigurableApplicationContext context;
@@ -51,6 +63,25 @@ class SpringCallbacksIT extends OnSharedServer {
     }
 
     @SpringTest
+    void aMethodRollsBackByItselfWithJdbc() {
+        run(new Application(), this::checkMethods);
+    }
+
+    @SpringTest
+    void aMethodRollsBackByItselfWithJpaWithoutAutocommit() {
+        run(new Application().withJpa().with("spring.datasource.hikari.auto-commit", false), this::checkMethods);
+    }
+
+    @SpringTest
+    void withoutAPushAFailedMethodIsLeftToSpring() {
+        run(new Application(), () -> {
+            Runnable method = failing(() -> jdbc.update("insert into spring_row (name) values ('a')"));
+            transactions.executeWithoutResult(status -> afterCommit(method));
+            assertEquals(List.of("a"), Row.names());
+        });
+    }
+
+    @SpringTest
     void aFailureInAnotherManagersTransactionIsReported() {
         run(new Application(), () -> {
             JdbcTransactionManager reports = new JdbcTransactionManager(TestDatabase.ofTestServer().dataSource());
@@ -72,7 +103,7 @@ class SpringCallbacksIT extends OnSharedServer {
 
     private void run(Application application, Runnable check) {
         Row.createTable();
-        try (ConfigurableApplicationContext started = application.start(Entities.class)) {
+        try (ConfigurableApplicationContext started = application.start(Entities.class, Service.class)) {
             context = started;
             lockstep = context.getBean(LockstepTemplate.class);
             jdbc = context.getBean(JdbcTemplate.class);
@@ -92,6 +123,47 @@ class SpringCallbacksIT extends OnSharedServer {
             () -> assertStored(List.of(), 1, () -> write("first"), failingSql),
             () -> assertStored(List.of(), 0, rejectedPush),
             () -> assertStored(List.of(), 0, failingSql));
+    }
+
+    private void checkMethods() {
+        Runnable first = () -> write("first");
+        Runnable last = () -> write("last");
+        Runnable undone = failing(() -> write("undone"));
+        Runnable checkedException = () -> assertThrows(IOException.class, () -> context.getBean(Service.class).call(() -> {
+            write("first");
+            throw new IOException("Spring commits after this");
+        }));
+        assertAll(
+            () -> assertStored(List.of("first", "last"), 0, method(first), method(last)),
+            () -> assertStored(List.of(), 0, undone),
+            () -> assertStored(List.of("first", "last"), 0, first, undone, last),
+            () -> assertStored(List.of("first", "last"), 0, first, failing(() -> jdbc.execute("select 1 / 0")), last),
+            () -> assertStored(List.of("first", "last"), 0, first, failing(() -> lockstep.push("no-such-queue", 1)), last),
+            () -> assertStored(List.of("first"), 0, first, failing(() -> {
+                write("outer");
+                method(() -> write("inner")).run();
+                undone.run();
+            })),
+            () -> assertStored(List.of("first"), 0, first, method(() -> {
+                write("marked");
+                TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
+            })),
+            () -> assertStored(List.of("first"), 0, checkedException),
+            () -> assertStored(List.of("first", "last"), 0, first, method(() -> {
+                jdbc.execute("commit");
+                last.run();
+            })));
+    }
+
+    private Runnable method(Runnable body) {
+        return () -> assertDoesNotThrow(() -> context.getBean(Service.class).call(body::run));
+    }
+
+    private Runnable failing(Runnable body) {
+        return () -> assertThrows(RuntimeException.class, () -> context.getBean(Service.class).call(() -> {
+            body.run();
+            throw new IllegalStateException("the method fails");
+        }));
     }
 
     private void write(String... names) {

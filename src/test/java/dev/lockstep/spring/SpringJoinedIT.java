@@ -65,20 +65,22 @@ class SpringJoinedIT extends OnSharedServer {
             this::theListenersSqlIsKept, this::aLostListenersSqlIsReported, this::aCaughtFailureIsReported, this::aCaughtRefusalCostsNoRow,
             this::anEarlierRollbackDoesNotCount, this::aBoundConnectionIsNoTransaction, this::aFailureBeforeTheCommitStoresNothing,
             this::aCaughtFailureThatHasOnlyReadCostsNothing, this::aCaughtFailureThatHasWrittenIsReported,
-            this::aFailureWithoutSqlBeginsNoTransaction, this::aLossInTheMethodsCallbackIsReported);
+            this::aFailureWithoutSqlBeginsNoTransaction, this::aLossInTheMethodsCallbackIsReported, this::sqlAfterTheLastPushIsKept,
+            this::aPushInAnotherManagersTransactionFailsWithTheMethod);
     }
 
     @SpringTest
     void withJdbcWithoutAutocommit() {
         check(withPool(false).start(Events.class, Service.class), this::aFailureUndoesTheMethod,
             this::aSuccessCommitsTheMethod, this::theListenersSqlIsKept, this::aBoundConnectionIsNoTransaction,
-            this::aRowFollowsThePushOfAnotherManager);
+            this::aRowFollowsThePushOfAnotherManager, this::sqlAfterTheLastPushIsKept, this::aListenerWithoutAPushIsLeftToSpring,
+            this::aPushInAnotherManagersTransactionFailsWithTheMethod);
     }
 
     @SpringTest
     void withJms() {
-        check(withPool(true).withJms().start(Events.class, Service.class), this::theListenerOfAnotherManagerCannotLeaveTheMethod,
-            this::outsideAMethodThatListenerSendsAtOnce);
+        check(withPool(true).withJms().start(Events.class, Service.class), this::theListenerOfAnotherManagerCannotLeaveATemplate,
+            this::theListenerOfAnotherManagerJoinsTheMethod, this::outsideAMethodThatListenerSendsAtOnce);
     }
 
     @SpringTest
@@ -88,7 +90,8 @@ class SpringJoinedIT extends OnSharedServer {
             this::anEarlierRollbackDoesNotCount, this::aMethodIsRefusedAfterAReadOnlyTransaction, this::aCallbackIsRefusedWithAutocommit,
             this::aFailureBeforeTheCommitStoresNothing, this::anAttributeWithoutEqualsIsNoChange,
             this::aLaterTransactionDoesNotWriteARefusedEntity, this::aFailureThatIsStoredAlreadyCostsNoMessage,
-            this::aCaughtFailureAfterThePushCostsNoMessage, this::theCheckRunsNoCallback);
+            this::aCaughtFailureAfterThePushCostsNoMessage, this::theCheckRunsNoCallback, this::sqlAfterTheLastPushIsKept,
+            this::aPushInAnotherManagersTransactionFailsWithTheMethod, this::aFailureBeforeTheMethodsCommitStoresNothing);
     }
 
     @SpringTest
@@ -102,7 +105,7 @@ class SpringJoinedIT extends OnSharedServer {
         check(startWithJpa(new Application(), false), this::aListenerOfHibernateMayPushAfterTheCommit,
             this::aChangeThatAnotherTransactionHasStoredIsNotLost, this::aCaughtFailureThatHasOnlyReadCostsNothing,
             this::aChangedCollectionOrEmbeddedValueIsRefused, this::whatOnlyAFlushWouldFindIsRefused,
-            this::aCascadeThatIsStoredIsNoChange);
+            this::aCascadeThatIsStoredIsNoChange, this::sqlAfterTheLastPushIsKept, this::aFailureBeforeTheMethodsCommitStoresNothing);
     }
 
     private static ConfigurableApplicationContext startWithJpa(Application application, boolean autoCommit) {
@@ -177,6 +180,23 @@ class SpringJoinedIT extends OnSharedServer {
         }));
         assertStored(List.of("audit"), List.of("failed"));
         assertWarnings(0, "REQUIRES_NEW");
+    }
+
+    private void sqlAfterTheLastPushIsKept() {
+        assertNull(inListener(() -> {
+            push("of the listener");
+            insert("first");
+        }));
+        assertNull(inListener(() -> {
+            inMethod(() -> push("of a method"));
+            insert("second");
+        }));
+        assertStored(List.of("first", "second"), List.of("of the listener", "of a method"));
+    }
+
+    private void aListenerWithoutAPushIsLeftToSpring() {
+        assertNull(inListener(() -> insert("rolled back by the pool")));
+        assertStored(List.of(), List.of());
     }
 
     private void aLostListenersSqlIsReported() {
@@ -472,9 +492,32 @@ class SpringJoinedIT extends OnSharedServer {
         assertStored(List.of("order"), List.of("job"));
     }
 
-    private void theListenerOfAnotherManagerCannotLeaveTheMethod() {
-        assertSays("another manager's transaction", inListener(() -> inMethod(() -> afterOtherTransaction(() -> send("sent")))));
-        assertSays("needs an open transaction", inListener(() -> inMethod(() -> afterOtherTransaction(() -> push("pushed")))));
+    private void aPushInAnotherManagersTransactionFailsWithTheMethod() {
+        assertSays("the credit fails", inListener(() -> inMethod(() -> {
+            inOtherTransaction(status -> push("job"));
+            insert("order");
+            fail();
+        })));
+        assertStored(List.of(), List.of());
+    }
+
+    private void theListenerOfAnotherManagerJoinsTheMethod() {
+        Runnable sendAndPush = () -> afterOtherTransaction(() -> {
+            send("sent");
+            push("pushed");
+        });
+        assertSays("the credit fails", inListener(() -> inMethod(() -> {
+            sendAndPush.run();
+            fail();
+        })));
+        assertStored(List.of(), List.of());
+        assertNull(inListener(() -> inMethod(sendAndPush)));
+        assertStored(List.of(), List.of("sent", "pushed"));
+    }
+
+    private void theListenerOfAnotherManagerCannotLeaveATemplate() {
+        assertSays("another manager's transaction", inListener(() -> inTemplate(() -> afterOtherTransaction(() -> send("sent")))));
+        assertSays("needs an open transaction", inListener(() -> inTemplate(() -> afterOtherTransaction(() -> push("pushed")))));
         assertStored(List.of(), List.of());
     }
 
@@ -509,6 +552,20 @@ class SpringJoinedIT extends OnSharedServer {
         }));
         inMethod(() -> push("the connection is back"));
         assertStored(List.of(), List.of("the connection is back"));
+    }
+
+    /** The method's first use of the connection is in its callback. */
+    private void aFailureBeforeTheMethodsCommitStoresNothing() {
+        assertSays("the credit fails", inListener(() -> inMethod(() ->
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void beforeCommit(boolean readOnly) {
+                    push("job");
+                    insert("debit");
+                    throw new IllegalTransactionStateException("the credit fails");
+                }
+            }))));
+        assertStored(List.of(), List.of());
     }
 
     private void aBoundConnectionIsNoTransaction() {
@@ -558,6 +615,10 @@ class SpringJoinedIT extends OnSharedServer {
 
     private void inMethod(Runnable body) {
         context.getBean(Service.class).call(body);
+    }
+
+    private void inTemplate(Runnable body) {
+        context.getBean(TransactionTemplate.class).executeWithoutResult(status -> body.run());
     }
 
     /** After a read from Lockstep's data source. */

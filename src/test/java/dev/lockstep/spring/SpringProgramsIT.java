@@ -195,7 +195,7 @@ class SpringProgramsIT extends OnSharedServer {
         System.setOut(new LossReports(only == null ? OutputStream.nullOutputStream() : console));
         try (ConfigurableApplicationContext context = application.with("spring.datasource.hikari.auto-commit", autoCommit)
                 .with("reports", reports).initializedBy(starting -> starting.getBeanFactory().addBeanPostProcessor(wrapping(wrapper)))
-                .start(Listeners.class, Replies.class, ProgramRun.Isolated.class)) {
+                .start(Listeners.class, Replies.class, ProgramRun.Annotated.class)) {
             runs = run(context, seeds, autoCommit);
             requests = context.getBean(Listeners.class).requests;
         } finally {
@@ -221,7 +221,7 @@ class SpringProgramsIT extends OnSharedServer {
         ProgramRun.Beans beans = new ProgramRun.Beans(context.getBean(LockstepTemplate.class), context.getBean(JdbcTemplate.class),
             jpa == null ? null : SharedEntityManagerCreator.createSharedEntityManager(jpa),
             context.getBean(PlatformTransactionManager.class), other, context, messages.name(), jpa != null && autoCommit,
-            new JmsSenders(context, messages.name()), context.getBean(ProgramRun.Isolated.class));
+            new JmsSenders(context, messages.name()), context.getBean(ProgramRun.Annotated.class));
         List<ProgramRun> runs = IntStream.of(seeds).mapToObj(seed -> new ProgramRun(Program.of(seed, jpa != null), beans)).toList();
 
         Map<Integer, ProgramRun> waiting = context.getBean(Listeners.class).waiting;
