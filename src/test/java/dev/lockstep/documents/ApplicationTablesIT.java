@@ -169,7 +169,7 @@ class ApplicationTablesIT {
         TestDatabase asNode = as("lockstep");
         asNode.execute("create sequence orders_seq; create table orders (id bigint primary key, line serial)");
         asNode.execute("insert into orders values (0)");
-        reconnectAfter(sql("docs/upgrading.md", "create schema shop "));
+        reconnectAfter(sql("docs/upgrading.md", "create schema shop ") + searchPathOf("lockstep"));
         asNode.execute("insert into orders values (nextval('orders_seq'))");
         assertEquals(2, database.number("select max(line) from shop.orders"));
         assertEquals(List.of(), alertsAfterACheck());
@@ -198,12 +198,19 @@ class ApplicationTablesIT {
         database.execute(sql(page, start));
 
         for (String role : roles.split(" ", -1)) {
+            database.execute(searchPathOf(role));
             assertEquals("{shop,public}", as(role).text("select current_schemas(false)::text"), role);
         }
     }
 
     private TestDatabase as(String role) {
         return TestDatabase.at(database.url() + "?user=" + role + "&password=secret");
+    }
+
+    /** The statement of the production page, to which the other pages refer. */
+    private static String searchPathOf(String role) throws IOException {
+        return sql("docs/production.md", "create role lockstep ").lines().filter(line -> line.contains("search_path")).findAny()
+            .orElseThrow().replace("role lockstep", "role " + role);
     }
 
     private static String sql(String page, String start) throws IOException {
