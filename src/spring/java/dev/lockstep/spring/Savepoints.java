@@ -23,9 +23,8 @@ final class Savepoints {
 
     /** The application may have ended the transaction of the savepoint, and its next one must not be aborted. */
     static void releaseIfPresent(Connection connection, String name) throws SQLException {
-        set(connection, BEFORE_RELEASE);
         try {
-            release(connection, name);
+            execute(connection, "savepoint " + BEFORE_RELEASE + "; release savepoint " + name);
         } catch (SQLException isGone) {
             rollBackTo(connection, BEFORE_RELEASE);
         }
