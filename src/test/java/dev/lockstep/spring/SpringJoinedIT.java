@@ -97,7 +97,7 @@ class SpringJoinedIT extends OnSharedServer {
     @SpringTest
     void withJpaAndJms() {
         check(startWithJpa(withPool(true).withJms(), true), this::aCallbacksSendAfterAnEntityIsRefused,
-            this::aCallbackThatOnlyReadsEntitiesSendsAtOnce);
+            this::aCallbackThatOnlyReadsEntitiesSendsAtOnce, this::aRefusedMessageDetachesNoEntityOfTheRequest);
     }
 
     @SpringTest
@@ -304,17 +304,38 @@ class SpringJoinedIT extends OnSharedServer {
         assertStored(List.of(), List.of("reads"));
     }
 
-    /** As in a web request, with {@code spring.jpa.open-in-view}. */
     private void aLaterTransactionDoesNotWriteARefusedEntity() {
+        inWebRequest(() -> {
+            anEntityIsRefused();
+            inMethod(() -> persist("later"));
+        });
+        assertStored(List.of("later"), List.of());
+    }
+
+    private void aRefusedMessageDetachesNoEntityOfTheRequest() {
+        Map<String, Consumer<String>> senders = Map.of("after a push", this::push, "after a send", this::send);
+        senders.forEach((name, sender) -> inWebRequest(() -> {
+            Row row = new Row();
+            inMethod(() -> context.getBean(Entities.class).entities.persist(row));
+            afterPersisting(note -> {
+                note.name = "late";
+                sender.accept("job");
+            });
+            assertSays("REQUIRES_NEW", context.getBean(Events.class).failures.poll());
+            inMethod(() -> row.name = name);
+        }));
+        assertStored(List.of("after a push", "after a send"), List.of());
+    }
+
+    /** As with {@code spring.jpa.open-in-view}. */
+    private void inWebRequest(Runnable request) {
         EntityManagerFactory factory = context.getBean(EntityManagerFactory.class);
         try (EntityManager ofRequest = factory.createEntityManager()) {
             TransactionSynchronizationManager.bindResource(factory, new EntityManagerHolder(ofRequest));
-            anEntityIsRefused();
-            inMethod(() -> persist("later"));
+            request.run();
         } finally {
             TransactionSynchronizationManager.unbindResource(factory);
         }
-        assertStored(List.of("later"), List.of());
     }
 
     private void aFailureThatIsStoredAlreadyCostsNoMessage() {
