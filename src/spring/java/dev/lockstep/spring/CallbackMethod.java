@@ -56,9 +56,14 @@ record CallbackMethod(ThreadTransactions.Tracked transaction, Connection connect
     }
 
     private void rollBack() throws SQLException {
-        if (hasSavepoint) {
+        if (!hasSavepoint) {
+            connection.rollback();
+            return;
+        }
+        try {
             Savepoints.rollBackTo(connection, SAVEPOINT);
-        } else {
+        } catch (SQLException isGone) {
+            // the method has ended that transaction, so all that is open is its own
             connection.rollback();
         }
     }

@@ -152,7 +152,11 @@ class SpringCallbacksIT extends OnSharedServer {
             () -> assertStored(List.of("first", "last"), 0, first, method(() -> {
                 jdbc.execute("commit");
                 last.run();
-            })));
+            })),
+            () -> assertStored(List.of("first", "last"), 0, first, failing(() -> {
+                jdbc.execute("commit");
+                write("undone");
+            }), last));
     }
 
     private Runnable method(Runnable body) {
