@@ -4,7 +4,9 @@ import java.util.Set;
 import org.jboss.arquillian.container.spi.client.container.DeploymentException;
 import org.jboss.arquillian.container.spi.client.deployment.Deployment;
 import org.jboss.arquillian.container.spi.client.deployment.DeploymentDescription;
+import org.jboss.arquillian.container.spi.client.protocol.metadata.HTTPContext;
 import org.jboss.arquillian.container.spi.client.protocol.metadata.ProtocolMetaData;
+import org.jboss.arquillian.container.spi.client.protocol.metadata.Servlet;
 import org.jboss.arquillian.container.spi.context.annotation.DeploymentScoped;
 import org.jboss.arquillian.container.spi.event.DeployDeployment;
 import org.jboss.arquillian.container.spi.event.UnDeployDeployment;
@@ -55,9 +57,18 @@ public final class TestServer implements LoadableExtension {
     void startDatabase(@Observes(precedence = BEFORE_ARQUILLIAN) BeforeSuite event) {
         SharedPostgres.ofTests();
         PayaraServer.startIfTested();
-        if ("arquillian-payara-micro.xml".equals(System.getProperty("arquillian.xml"))) {
+        if (isOnPayaraMicro()) {
             PayaraMicro.scriptsForLoopback();
         }
+    }
+
+    private static boolean isOnPayaraMicro() {
+        return "arquillian-payara-micro.xml".equals(System.getProperty("arquillian.xml"));
+    }
+
+    /** The connector reads the servlets from the server's output, and may do that before their lines have arrived. */
+    private static void addTestServlet(ProtocolMetaData ofPayaraMicro) {
+        ofPayaraMicro.getContexts(HTTPContext.class).forEach(server -> server.add(new Servlet("ArquillianServletRunnerEE9", "/")));
     }
 
     void deploy(@Observes(precedence = AFTER_ARQUILLIAN) EventContext<DeployDeployment> context) throws DeploymentException {
@@ -76,6 +87,9 @@ public final class TestServer implements LoadableExtension {
                 current = null;
             }
             context.proceed();
+            if (isOnPayaraMicro() && details.testable() && wanted.isDeployed() && !wanted.hasDeploymentError()) {
+                addTestServlet(addresses.get());
+            }
             if (details.managed() && wanted.isDeployed() && !wanted.hasDeploymentError()) {
                 Archive<?> archive = details.getTestableArchive() == null ? details.getArchive() : details.getTestableArchive();
                 current = new Deployed(archive, contentOf(details), details.testable(), addresses.get());
