@@ -9,6 +9,7 @@ import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.NullMarked;
 /** Locks cursors, always in the order of {@link CursorKey}. Each method adds one statement to a pipeline. */
 @NullMarked
 public final class CursorLockRepository {
+    /** A second pass locks cursors out of order, so it gives up before PostgreSQL would look for a deadlock. */
+    public static final Duration OUT_OF_ORDER_WAIT = Duration.ofMillis(700);
+
     private static final String COLUMNS = """
         c.partition_id, c.consumer_group, c.committed, c.lease_id, c.lease_start, c.lease_end, c.lease_until, c.released_lease_id,
             c.released_from, c.released_to, c.retries_used, c.attempt_offset, c.attempt_count, c.metadata, c.total_consumed,

@@ -17,7 +17,6 @@ import dev.lockstep.step.Push;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -68,9 +67,6 @@ public class SeekRepository extends PipelineRepository implements GroupCursors {
         select p.queue_id, (select q.name from lockstep.queue q where q.id = p.queue_id) as queue, array_agg(a.partition_id) as ids
         from unnest(?) as a (partition_id) cross join lateral %s p
         group by p.queue_id""".formatted(Newest.narrow("lockstep.partition", "id", "a.partition_id", "queue_id"));
-
-    /** A second pass locks cursors out of order, so it gives up before PostgreSQL would look for a deadlock. */
-    private static final Duration SECOND_PASS_WAIT = Duration.ofMillis(700);
 
     private record Seek(String group, @Nullable Instant from, Consumer<Long> ready) {
     }
@@ -130,7 +126,7 @@ public class SeekRepository extends PipelineRepository implements GroupCursors {
     }
 
     private void moveContested(Seek seek, List<Long> partitionIds) {
-        run(pipeline -> pipeline.waitAtMost(SECOND_PASS_WAIT));
+        run(pipeline -> pipeline.waitAtMost(CursorLockRepository.OUT_OF_ORDER_WAIT));
         try {
             if (move(seek, partitionIds, List.of(), lock(LOCK_TO_MOVE, seek.group(), partitionIds)).isEmpty()) {
                 return;

@@ -29,7 +29,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -38,7 +37,6 @@ import java.util.UUID;
 @ApplicationScoped
 public class QueueDeletionRepository extends PipelineRepository {
     private static final int MESSAGES_PER_PARTITION = 10;
-    private static final Duration CONTESTED_WAIT = Duration.ofMillis(200);
     private static final String LOCK_TIMEOUT = "jakarta.persistence.lock.timeout";
     /** Hibernate's value of the hint for {@code skip locked}. */
     private static final int SKIP_LOCKED = -2;
@@ -100,15 +98,59 @@ public class QueueDeletionRepository extends PipelineRepository {
     record LockedQueue(long id, List<PartitionPage> pages) {
     }
 
+    /** A locked queue, and for each of its pages the cursors that a purge must move. */
+    record QueueToPurge(long id, List<PageToPurge> pages) {
+    }
+
+    record PageToPurge(PartitionPage partitions, List<CursorKey> cursors) {
+    }
+
     private record Unfinished(CursorKey cursor, boolean isLocked) {
     }
 
     Optional<LockedQueue> lockToDelete(UUID tenant, String name) {
-        return lock(tenant, name, LOCK_CURSORS_TO_DELETE);
+        lockCursors(tenant, name, LOCK_CURSORS_TO_DELETE);
+        return lockPartitions(tenant, name);
     }
 
-    Optional<LockedQueue> lockToPurge(UUID tenant, String name) {
-        return lock(tenant, name, LOCK_CURSORS_TO_MOVE);
+    /**
+     * Pops create cursors until the partitions are locked, and whoever holds such a cursor may be waiting for a partition. So this gives the
+     * partitions back before it waits for new cursors. It keeps the cursors that it has, which stops their consumers from creating more.
+     *
+     * @throws ConcurrentChangeException if another transaction keeps a new cursor locked
+     */
+    Optional<QueueToPurge> lockToPurge(UUID tenant, String name) {
+        lockCursors(tenant, name, LOCK_CURSORS_TO_MOVE);
+        while (true) {
+            run(pipeline -> pipeline.command("savepoint lockstep_purge"));
+            Optional<LockedQueue> queue = lockPartitions(tenant, name);
+            List<PartitionPage> pages = queue.map(LockedQueue::pages).orElse(List.of());
+            List<PageToPurge> locked = pages.stream().map(this::tryCursors).takeWhile(Optional::isPresent).map(Optional::get).toList();
+            if (locked.size() == pages.size()) {
+                run(pipeline -> pipeline.command("release savepoint lockstep_purge"));
+                return queue.map(found -> new QueueToPurge(found.id(), locked));
+            }
+            Pipeline back = new Pipeline();
+            back.command("rollback to savepoint lockstep_purge");
+            back.command("release savepoint lockstep_purge");
+            lockNewCursors(back, tenant, name);
+        }
+    }
+
+    private void lockCursors(UUID tenant, String name, String lock) {
+        Pipeline pipeline = new Pipeline();
+        AckGateRepository.close(pipeline, tenant, name, null);
+        lockAll(pipeline, tenant, name, lock);
+    }
+
+    private void lockNewCursors(Pipeline first, UUID tenant, String name) {
+        first.waitAtMost(CursorLockRepository.OUT_OF_ORDER_WAIT);
+        try {
+            lockAll(first, tenant, name, LOCK_CURSORS_TO_MOVE);
+        } catch (RuntimeException e) {
+            throw DatabaseFailure.isLockTimeout(e) ? new ConcurrentChangeException("a group has begun to read the queue") : e;
+        }
+        run(Pipeline::waitAsBefore);
     }
 
     /**
@@ -116,11 +158,7 @@ public class QueueDeletionRepository extends PipelineRepository {
      * for a dead letter. So this waits for the partitions without the queue, and keeps them if the queue is free then. If it is not, somebody
      * is adding to the queue and may need a partition next, so it gives them back and waits for the queue first.
      */
-    private Optional<LockedQueue> lock(UUID tenant, String name, String lockCursors) {
-        Pipeline pipeline = new Pipeline();
-        AckGateRepository.close(pipeline, tenant, name, null);
-        lockAll(pipeline, tenant, name, lockCursors);
-
+    private Optional<LockedQueue> lockPartitions(UUID tenant, String name) {
         Pipeline trying = new Pipeline();
         trying.command("savepoint lockstep_partitions");
         lockAll(trying, tenant, name, LOCK_PARTITIONS);
@@ -143,31 +181,11 @@ public class QueueDeletionRepository extends PipelineRepository {
         return pages.list();
     }
 
-    /**
-     * The cursors that a purge of locked partitions must move. Nobody can create one there.
-     *
-     * @throws ConcurrentChangeException if another transaction keeps one locked that is new
-     */
-    List<CursorKey> cursorsToMove(PartitionPage page) {
+    /** Empty if another transaction holds one of the cursors. The partitions are locked, so nobody can create one. */
+    private Optional<PageToPurge> tryCursors(PartitionPage page) {
         List<Unfinished> cursors = lockUnfinished(SqlArray.bigints(page.ids()));
-        List<CursorKey> contested = cursors.stream().filter(one -> !one.isLocked()).map(Unfinished::cursor).toList();
-        if (!contested.isEmpty()) {
-            lockContested(contested);
-        }
-        return cursors.stream().map(Unfinished::cursor).toList();
-    }
-
-    /** Their holder is usually an ack that ends soon, but it may be waiting for our partitions. */
-    private void lockContested(List<CursorKey> cursors) {
-        Pipeline pipeline = new Pipeline();
-        pipeline.waitAtMost(CONTESTED_WAIT);
-        CursorLockRepository.lock(pipeline, cursors);
-        pipeline.waitAsBefore();
-        try {
-            run(pipeline);
-        } catch (RuntimeException e) {
-            throw DatabaseFailure.isLockTimeout(e) ? new ConcurrentChangeException("a group has begun to read the queue") : e;
-        }
+        return cursors.stream().allMatch(Unfinished::isLocked)
+            ? Optional.of(new PageToPurge(page, cursors.stream().map(Unfinished::cursor).toList())) : Optional.empty();
     }
 
     private List<Unfinished> lockUnfinished(SqlArray partitionIds) {
@@ -196,8 +214,8 @@ public class QueueDeletionRepository extends PipelineRepository {
     }
 
     /** Deletes and counts what was pushed in SQL and is not appended yet. Comes before the buffered messages, which it may become. */
-    long deleteIncoming(LockedQueue queue) {
-        return runAlone(pipeline -> IntakeRepository.deleteOfQueue(pipeline, queue.id())).count();
+    long deleteIncoming(long queueId) {
+        return runAlone(pipeline -> IntakeRepository.deleteOfQueue(pipeline, queueId)).count();
     }
 
     /** Deletes what was pushed in maintenance mode and is not stored yet; the queue itself may not exist. False if there was nothing. */

@@ -1,7 +1,5 @@
 package dev.lockstep.retention;
 
-import dev.lockstep.cursor.CursorKey;
-import dev.lockstep.cursor.PartitionPage;
 import dev.lockstep.message.DelayedMessageRepository;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
@@ -41,7 +39,7 @@ public class QueueDeletionService {
     public boolean delete(UUID tenant, String queue) {
         Optional<QueueDeletionRepository.LockedQueue> locked = repository.lockToDelete(tenant, queue);
         locked.ifPresent(found -> {
-            repository.deleteIncoming(found);
+            repository.deleteIncoming(found.id());
             repository.delete(found);
             // all messages of a queue with the same name will be new
             afterCommit.fire(List.of(new GroupDeleted(tenant, queue, null, Instant.EPOCH)));
@@ -58,16 +56,15 @@ public class QueueDeletionService {
      * @throws Refusal not_found if there is no such queue
      */
     public long purge(UUID tenant, String queue) {
-        QueueDeletionRepository.LockedQueue locked = repository.lockToPurge(tenant, queue)
+        QueueDeletionRepository.QueueToPurge locked = repository.lockToPurge(tenant, queue)
             .orElseThrow(() -> new Refusal(ErrorCode.NOT_FOUND, "Queue not found"));
         long purged = delayed.count(locked.id());
         ReadyPartitions ready = new ReadyPartitions(tenant);
-        for (PartitionPage page : locked.pages()) {
-            List<CursorKey> cursors = repository.cursorsToMove(page);
-            purged += purges.purge(page.ids(), cursors);
-            cursors.forEach(cursor -> ready.add(locked.id(), queue, cursor.group(), cursor.partitionId()));
+        for (QueueDeletionRepository.PageToPurge page : locked.pages()) {
+            purged += purges.purge(page.partitions().ids(), page.cursors());
+            page.cursors().forEach(cursor -> ready.add(locked.id(), queue, cursor.group(), cursor.partitionId()));
         }
-        purged += repository.deleteIncoming(locked);
+        purged += repository.deleteIncoming(locked.id());
         repository.deleteBuffered(tenant, queue);
         waitingTimers.notePurge(tenant, queue);
         // pops must not wait for leases and delays that have ended

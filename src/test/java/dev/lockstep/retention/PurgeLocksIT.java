@@ -1,6 +1,7 @@
 package dev.lockstep.retention;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.PGConnection;
 
 /** A purge or a deletion that waits for a partition does not deadlock with the transaction that holds it. */
 @ArquillianTest
@@ -122,6 +124,38 @@ class PurgeLocksIT {
 
             assertEquals(List.of(200, 200), List.of(purge.join().status(), ack.join().status()));
         }
+    }
+
+    /** Each time the purge has the partition, a group has begun, and the holder of its cursor needs the partition too. */
+    @Test
+    void besideGroupsThatBeginOneAfterTheOther() throws SQLException {
+        String keepPartition = "select from lockstep.partition" + OF_QUEUE + " for key share";
+        try (Connection ofPartition = database.open(); Connection ofCursor = database.open()) {
+            run(ofPartition, keepPartition);
+            CompletableFuture<Response> purge = remove(PURGE);
+            for (int group = 0; group < 8; group++) {
+                awaitWaitingFor(ofPartition, purge);
+                assertEquals(1, Broker.messages(broker.pop(queue + "/partition/p", "subscriptionMode=all&consumerGroup=g" + group)).size());
+                run(ofCursor, "select from lockstep.cursor where partition_id in (select id from lockstep.partition" + OF_QUEUE + ")"
+                    + " and consumer_group = 'g" + group + "' for no key update");
+                ofPartition.rollback();
+                awaitWaitingFor(ofCursor, purge);
+                run(ofPartition, keepPartition);
+                ofCursor.rollback();
+            }
+            ofPartition.rollback();
+
+            assertEquals(1, purge.join().json().path("purged").asInt(), purge.join()::text);
+        }
+        broker.push(queue, "p", null, 1);
+        assertEquals(1, Broker.messages(broker.pop(queue + "/partition/p", "consumerGroup=g7")).getFirst().get("data").asInt());
+    }
+
+    private void awaitWaitingFor(Connection holder, CompletableFuture<Response> purge) throws SQLException {
+        int pid = holder.unwrap(PGConnection.class).getBackendPID();
+        Awaitility.await().atMost(Duration.ofSeconds(20)).pollInterval(Duration.ofMillis(10)).until(() -> purge.isDone()
+            || database.number("select count(*) from pg_locks where not granted and ? = any (pg_blocking_pids(pid))", pid) > 0);
+        assertFalse(purge.isDone(), () -> purge.join().text());
     }
 
     private CompletableFuture<Response> remove(String path) {
