@@ -262,10 +262,18 @@ class MessagesPerAckIT {
         assertTrue(batches.get() > 0);
     }
 
-    @Test
-    void aQueueThatBecomesAWorkQueueRepeatsNoJob() throws IOException {
-        consumeWithThird((message, delivery) -> gate.get());
-        await().until(() -> calls.contains("3@1"));
+    /** The acks of the jobs 1 and 2 arrive before or after the other pop, which would skip the cursor while they hold it. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aQueueThatBecomesAWorkQueueRepeatsNoJob(boolean acksComeFirst) throws IOException {
+        CompletableFuture<Void> started = new CompletableFuture<>();
+        consume((message, delivery) -> {
+            started.join();
+            return message.offset() == 3 ? gate.get() : null;
+        });
+        gateway.refuse(body -> !acksComeFirst && body.contains("acknowledgments") && gate.join() != null);
+        started.complete(null);
+        await().until(() -> calls.contains("3@1") && queue.depth("g") == (acksComeFirst ? 5 : 7));
 
         queue.configure("ordered", false);
         assertTrue(queue.ack(queue.one(), "completed"));
