@@ -29,6 +29,7 @@
   <build>
     <resources>
       <resource><directory>resources</directory></resource>
+      <resource><directory>${project.build.directory}/license</directory></resource>
     </resources>
     <plugins>
       <plugin>
@@ -41,18 +42,22 @@
         </configuration>
       </plugin>
       <plugin>
-        <groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId>
+        <artifactId>maven-resources-plugin</artifactId>
         <executions>
           <execution>
             <?m2e ignore?>
-            <!-- not among the resources above, because Eclipse cannot import a module that lies inside its own resource folder -->
-            <id>license</id><phase>generate-resources</phase><goals><goal>add-resource</goal></goals>
+            <!-- a copy, because the source jar walks each resource folder whole, and fails if another build deletes a file meanwhile -->
+            <id>license</id><phase>generate-resources</phase><goals><goal>copy-resources</goal></goals>
             <configuration>
-              <resources>
-                <resource><directory>../..</directory><targetPath>META-INF</targetPath><includes><include>LICENSE</include></includes></resource>
-              </resources>
+              <outputDirectory>${project.build.directory}/license/META-INF</outputDirectory>
+              <resources><resource><directory>../..</directory><includes><include>LICENSE</include></includes></resource></resources>
             </configuration>
           </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
           <execution>
             <!-- the name that Java derives from the jar's file name, which existing applications require -->
             <id>module-name</id><phase>prepare-package</phase><goals><goal>regex-property</goal></goals>
