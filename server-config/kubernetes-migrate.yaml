@@ -14,7 +14,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: migrate
-          image: registry.example/lockstep:2.0.0
+          image: registry.example/lockstep:2.1.0
           args: [migrate, --grant=lockstep_node]
           env:
             - {name: LOCKSTEP_PG_URL, value: "jdbc:postgresql://db.example/shop"}

@@ -29,7 +29,7 @@ spec:
             matchLabels: {app: lockstep}
       containers:
         - name: lockstep
-          image: registry.example/lockstep:2.0.0
+          image: registry.example/lockstep:2.1.0
           env:
             - {name: LOCKSTEP_PG_HOST, value: db.example}
             - {name: LOCKSTEP_PG_DATABASE, value: lockstep}

@@ -9,7 +9,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <version.lockstep>2.0.0</version.lockstep>
+    <version.lockstep>2.1.0</version.lockstep>
     <!-- The profiles change these. Lockstep's address may be relative to the shop's. -->
     <arquillian.launch>test-server</arquillian.launch>
     <lockstep.url>/</lockstep.url>

@@ -8,7 +8,7 @@
 
   <properties>
     <java.version>25</java.version>
-    <version.lockstep>2.0.0</version.lockstep>
+    <version.lockstep>2.1.0</version.lockstep>
   </properties>
 
   <dependencies>
