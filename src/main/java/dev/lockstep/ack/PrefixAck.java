@@ -34,6 +34,9 @@ public record PrefixAck(CursorState cursor, long settled) {
         if (named.isEmpty() && !ack.transactionId().isEmpty()) {
             return Optional.empty();
         }
+        if (cursor.lease().isEmpty()) {
+            return Optional.of(new PrefixAck(cursor.released(cursor.committed(), cursor.retriesUsed()), 0));
+        }
         boolean agree = named.isEmpty() || counted != null && named.contains(counted);
         long last = agree ? counted : last(named, counted, release);
         TreeMap<Long, Ack.Status> acks = new TreeMap<>();

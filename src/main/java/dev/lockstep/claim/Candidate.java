@@ -76,6 +76,11 @@ public record Candidate(long partitionId, String partition, long queueId, String
         return Math.max(nextRead, logStart);
     }
 
+    /** Whether the group has yet to settle a message, or to find out that its filter leaves that out. */
+    public boolean hasBacklog() {
+        return firstForGroup(next()) < nextOffset;
+    }
+
     /** Behind the newest message that a conflating group may get. */
     long newestEnd() {
         return Math.min(ripeEnd, endForGroup(next(), firstForGroup(next())));
@@ -87,7 +92,7 @@ public record Candidate(long partitionId, String partition, long queueId, String
     }
 
     /** Whether a lease, the delay of a retry or a reservation keeps the cursor where it is. */
-    boolean isHeldAt(Instant now) {
+    public boolean isHeldAt(Instant now) {
         Instant delayed = delayedUntil();
         return lease != null && lease.isLive(now) || delayed != null && delayed.isAfter(now);
     }

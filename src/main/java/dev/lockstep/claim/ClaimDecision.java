@@ -341,7 +341,9 @@ public final class ClaimDecision {
         }
         long start = candidate.firstForGroup(next);
         long end = candidate.endForGroup(next, start);
-        if (start >= end) {
+        // passing messages would end the lease under which a stream closes its windows
+        boolean isClaimedIdle = candidate.lease() != null && candidate.lease().isEmpty() && candidate.lease().isLive(now);
+        if (start >= end && !isClaimedIdle) {
             passed.add(new Passed(candidate, start - 1));
             if (start < candidate.nextOffset()) {
                 unscanned++;

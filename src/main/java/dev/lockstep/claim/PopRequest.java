@@ -70,7 +70,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
         .advising("use leaseSeconds", "leaseTime", "visibilityTimeout");
     static final int DEFAULT_BATCH = 200;
     static final int AUTOPILOT_BATCH = 100;
-    static final int MAX_PARTITIONS = 64;
+    public static final int MAX_PARTITIONS = 64;
     public static final long MAX_TIMEOUT_MILLIS = 60_000;
     /** The lease of a discovery that names none: it may find queues with different leaseTimes. */
     private static final long DISCOVERY_LEASE_SECONDS = 60;

@@ -36,6 +36,11 @@ public record CursorState(long committed, Lease lease, Released released, long r
             return !matches.isEmpty() && start < offset && offset < end && Collections.binarySearch(matches, offset) < 0;
         }
 
+        /** Whether its batch has no message, as in the claim of a stream. Then it ends just before its start. */
+        public boolean isEmpty() {
+            return end < start;
+        }
+
         public boolean isLive(Instant now) {
             return until.isAfter(now);
         }

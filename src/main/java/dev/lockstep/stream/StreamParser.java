@@ -207,7 +207,7 @@ public final class StreamParser {
         return count == null ? null : (Long) count.asLong();
     }
 
-    private static JsonValue object(byte[] body, KnownNames fields) {
+    static JsonValue object(byte[] body, KnownNames fields) {
         JsonValue root = JsonBody.parse(body, BODY_DEPTH, ErrorCode.BAD_BODY, "ack/error");
         if (!root.is(Kind.OBJECT)) {
             throw bad("the body must be an object");
@@ -216,7 +216,7 @@ public final class StreamParser {
         return root;
     }
 
-    private static UUID queryId(JsonValue root) {
+    static UUID queryId(JsonValue root) {
         UUID id = root.field("query_id") == null ? null : root.field("query_id").uuidOrNull();
         if (id == null) {
             throw bad("query_id must be a UUID");
@@ -249,7 +249,7 @@ public final class StreamParser {
         return text;
     }
 
-    private static String text(JsonValue object, String field) {
+    static String text(JsonValue object, String field) {
         JsonValue value = object.fieldOrNull(field);
         if (value != null && !value.is(Kind.STRING)) {
             throw bad(field + " must be a string");
@@ -272,7 +272,7 @@ public final class StreamParser {
         return value == null ? ifAbsent : value.is(Kind.TRUE);
     }
 
-    private static List<JsonValue> array(JsonValue object, String field) {
+    static List<JsonValue> array(JsonValue object, String field) {
         JsonValue value = object.fieldOrNull(field);
         if (value != null && !value.is(Kind.ARRAY)) {
             throw bad(field + " must be an array");
@@ -285,7 +285,7 @@ public final class StreamParser {
         return number == null ? null : (Double) number.doubleValue();
     }
 
-    private static Refusal bad(String why) {
+    static Refusal bad(String why) {
         return new Refusal(ErrorCode.BAD_REQUEST, why);
     }
 }

@@ -2,6 +2,7 @@ package dev.lockstep.stream;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonRawValue;
+import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
@@ -16,6 +17,10 @@ import dev.lockstep.platform.security.RequiredLevel;
 import dev.lockstep.platform.trace.TraceContext;
 import dev.lockstep.push.PushResponses.ItemResponse;
 import dev.lockstep.stream.CycleResponses.AckResponse;
+import dev.lockstep.stream.IdleClaimParser.IdleClaim;
+import dev.lockstep.stream.IdleClaimParser.Listing;
+import dev.lockstep.stream.IdleClaimResponses.ClaimResponse;
+import dev.lockstep.stream.IdleClaimService.MissingCursors;
 import dev.lockstep.stream.StreamParser.Cycle;
 import dev.lockstep.stream.StreamParser.Registration;
 import dev.lockstep.stream.StreamParser.StateRead;
@@ -46,6 +51,10 @@ public class StreamResource {
     private StreamService service;
     @Inject
     private StreamRepository repository;
+    @Inject
+    private IdleClaimService claims;
+    @Inject
+    private ShardRepository shards;
     @Inject
     private Transactions transactions;
     @Inject
@@ -129,6 +138,39 @@ public class StreamResource {
             List<StateRow> rows = transactions.call(() -> repository.read(tenant, read)).orElseThrow(StreamService::notFound);
             return Response.ok(new StateResponse(true, rows.stream().map(StateResponse.Row::of).toList())).build();
         });
+    }
+
+    /** Lists the partitions on which a query has state, so that a runner finds the windows that another one has left open. */
+    @POST
+    @Path("state/partitions")
+    public Response listPartitions(byte[] body) {
+        return respond(() -> {
+            Listing listing = IdleClaimParser.listing(body);
+            UUID tenant = caller.get().tenant();
+            return Response.ok(transactions.call(() -> shards.list(tenant, listing)).orElseThrow(StreamService::notFound)).build();
+        });
+    }
+
+    /** Leases idle partitions with an empty batch. It does not wait for any of them. */
+    @POST
+    @Path("claim")
+    public Response claim(byte[] body) {
+        return respond(() -> {
+            IdleClaim claim = IdleClaimParser.claim(body);
+            UUID tenant = caller.get().tenant();
+            return Response.ok(transactions.retry(() -> claimWithoutWaiting(tenant, claim))).build();
+        });
+    }
+
+    private ClaimResponse claimWithoutWaiting(UUID tenant, IdleClaim claim) {
+        try {
+            return claims.claim(tenant, claim, MissingCursors.CREATE);
+        } catch (RuntimeException e) {
+            if (!DatabaseFailure.isLockTimeout(e)) {
+                throw e;
+            }
+            return claims.claim(tenant, claim, MissingCursors.REPORT_BUSY);
+        }
     }
 
     private static Response respond(Supplier<Response> call) {

@@ -8,6 +8,7 @@
  * <li>A cycle is written as a whole or not at all.
  * <li>A cycle applies only if it and the partition have the same lease, or neither has one. So nobody changes the state between a pop and
  * the cycle that settles it.
+ * <li>A claim is an ordinary lease whose batch is empty, so the same fence holds for the cycle that closes the windows of an idle partition.
  * <li>A reset gives the query a new id. Cycles of the old program then find no query.
  * </ul>
  *

@@ -121,7 +121,7 @@ class RouteLevelsTest {
         rows.put("(POST|DELETE) /api/v1/pauses(/.*)?", AccessLevel.READ_WRITE);
         rows.put("POST /api/v1/resources/partitions/\\{\\w+}/(release|retry|skip)", AccessLevel.READ_WRITE);
         rows.put("POST /api/v1/pull/(open|check|join|close|peek|take|release|shorten)", AccessLevel.READ_WRITE);
-        rows.put("POST /streams/v1/(queries|cycle)", AccessLevel.READ_WRITE);
+        rows.put("POST /streams/v1/(queries|cycle|claim|state/partitions)", AccessLevel.READ_WRITE);
         rows.put("POST /streams/v1/state/get", AccessLevel.READ_ONLY);
         return rows;
     }
