@@ -2,6 +2,7 @@ package dev.lockstep.workqueue;
 
 import dev.lockstep.claim.ClaimDecision;
 import dev.lockstep.claim.Claims.MessageRow;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,6 +20,7 @@ final class Decryption {
     private final BiPredicate<Item, Boolean> hasMemory;
     private final long wanted;
     private final long maxBytes;
+    private final long began = System.nanoTime();
     private final Set<Long> tried = new HashSet<>();
     private final Set<Long> unreadable = new HashSet<>();
     private final Map<Long, MessageRow> decrypted = new HashMap<>();
@@ -59,6 +61,11 @@ final class Decryption {
     /** Whether a job may be handed out. */
     boolean allows(Item item) {
         return !item.isEncrypted() || (tried.contains(item.offset()) && !unreadable.contains(item.offset()));
+    }
+
+    /** The time since the search for readable jobs began. */
+    Duration took() {
+        return Duration.ofNanos(System.nanoTime() - began);
     }
 
     Set<Long> unreadable() {

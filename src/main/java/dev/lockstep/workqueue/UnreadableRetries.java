@@ -6,12 +6,14 @@ import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
@@ -22,22 +24,33 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 @ApplicationScoped
 public class UnreadableRetries {
-    /** They are read again now and then, because they may have expired. The more they are, the rarer that is. */
+    /** They are read again now and then, because they may have expired. The more they are and the longer that takes, the rarer it is. */
     private static final Duration KEPT = Duration.ofSeconds(5);
     private static final Duration KEPT_PER_JOB = Duration.ofMillis(10);
+    /** The reading holds the cursor's lock, so the pause after it is at least so many times as long. */
+    private static final int PAUSE_PER_READING = 10;
     private static final Place START = new Place(Instant.EPOCH, -1);
 
     private record Place(Instant dueAt, long offset) {
     }
 
-    /** @param until by {@link System#nanoTime} */
-    private record Seen(Map<Integer, Place> lastByPriority, long until) {
+    /** @param at when the last of them was read. The pause begins there, so it does not end while pops are getting further */
+    private record Seen(Map<Integer, Place> lastByPriority, long at, Duration pause) {
     }
 
     private final Bookmarks<Seen> bookmarks = new Bookmarks<>();
+    private final LongSupplier nanoTime;
+
+    UnreadableRetries() {
+        this(System::nanoTime);
+    }
+
+    UnreadableRetries(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+    }
 
     private Optional<Seen> of(CursorKey cursor) {
-        return bookmarks.of(cursor).filter(seen -> System.nanoTime() - seen.until() < 0);
+        return bookmarks.of(cursor).filter(seen -> nanoTime.getAsLong() - seen.at() < seen.pause().toNanos());
     }
 
     boolean hasAny(CursorKey cursor) {
@@ -51,12 +64,16 @@ public class UnreadableRetries {
         return List.of(SqlArray.instants(places, Place::dueAt), SqlArray.bigints(places, Place::offset));
     }
 
-    /** Moves over the unreadable ones at the start of each page of retries. Returns whether there were any. The cursor is locked. */
-    boolean pass(CursorKey cursor, HandOutDecision.State read, Set<Long> unreadable) {
+    /**
+     * Moves over the unreadable ones at the start of each page of retries. Returns whether there were any. The cursor is locked.
+     *
+     * @param took how long the pop has read
+     */
+    boolean pass(CursorKey cursor, HandOutDecision.State read, Set<Long> unreadable, Duration took) {
         if (unreadable.isEmpty() || read.order() == HandOutDecision.Order.BY_OFFSET) {
             return false;
         }
-        Seen before = of(cursor).orElseGet(() -> new Seen(Map.of(), System.nanoTime() + KEPT.toNanos()));
+        Seen before = of(cursor).orElseGet(() -> new Seen(Map.of(), 0, KEPT));
         Map<Integer, Place> last = new HashMap<>(before.lastByPriority());
         Set<Integer> ended = new HashSet<>();
         long passed = 0;
@@ -68,7 +85,8 @@ public class UnreadableRetries {
                 passed++;
             }
         }
-        bookmarks.put(cursor, new Seen(last, before.until() + passed * KEPT_PER_JOB.toNanos()));
+        Duration longer = Collections.max(List.of(KEPT_PER_JOB.multipliedBy(passed), took.multipliedBy(PAUSE_PER_READING)));
+        bookmarks.put(cursor, new Seen(last, nanoTime.getAsLong(), passed > 0 ? before.pause().plus(longer) : before.pause()));
         return passed > 0;
     }
 }
