@@ -42,9 +42,9 @@ class ForgottenNodeBeforeRelease {
     }
 
     @Test
-    void anUpgradeThroughTheLatestReleaseNeedsNoStop() throws Exception {
+    void anUpgradeThroughRelease19NeedsNoStop() throws Exception {
         try (ServerProcess old = node(ServerProcess.builtIn(Release.LAST_OF_FORMAT_10.buildServer(), "forgotten")).start();
-             ServerProcess between = node(ServerProcess.builtIn(Release.LATEST.buildServer(), "between")).start();
+             ServerProcess between = node(ServerProcess.builtIn(Release.BRIDGE.buildServer(), "between")).start();
              ServerProcess upgraded = node(ServerProcess.named("after-between"))) {
             addDeadLetter(old);
             assertRefused("too-early");
