@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
 
 /**
- * PostgreSQL's driver with three additions. It reads the files of user and password for each new connection, leaves out the property
- * {@code options} if a pooler refuses it, and can keep failing rows out of errors. The launcher gives it to the data source, which loads
- * it outside the application: it can use neither CDI nor the application's libraries.
+ * PostgreSQL's driver with some additions. It reads the files of user and password for each new connection, tries several hosts one by one,
+ * leaves out the property {@code options} if a pooler refuses it, and can keep failing rows out of errors. The launcher gives it to the
+ * data source, which loads it outside the application: it can use neither CDI nor the application's libraries.
  */
 @NullMarked
 public final class LoginDriver extends Driver {
@@ -73,6 +73,10 @@ public final class LoginDriver extends Driver {
         if (hidesRows) {
             properties.setProperty("logServerErrorDetail", "false");
         }
+        return DatabaseHosts.connect(url, properties, ofOneHost -> logIn(ofOneHost, properties));
+    }
+
+    private @Nullable Connection logIn(String url, Properties properties) throws SQLException {
         if (!areOptionsRefused) {
             try {
                 return super.connect(url, properties);
