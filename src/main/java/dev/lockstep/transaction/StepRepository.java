@@ -56,6 +56,10 @@ public class StepRepository extends PipelineRepository {
         left join lateral %s p on true
         order by a.place""".formatted(Newest.of("lockstep.partition", "queue_id, name", "q.id, a.partition"));
 
+    private static final String MISSING_QUEUES = """
+        select a.name from unnest(?::text[]) as a (name)
+        where not exists (select from lockstep.queue q where q.tenant = ? and q.name = a.name offset 0)""";
+
     @Inject
     private Appends appends;
     @Inject
@@ -162,6 +166,11 @@ public class StepRepository extends PipelineRepository {
         Supplier<TimerState> due = cancels ? loadTimers(pipeline, tenant, allTimers) : first;
         run(pipeline);
         return new State(keys.get(), due.get(), held.get(), List.of(), partitions);
+    }
+
+    /** Returns those of the queues that do not exist. */
+    List<String> missingQueues(UUID tenant, List<String> queues) {
+        return select(MISSING_QUEUES, row -> row.getString("name"), SqlArray.texts(queues), tenant).list();
     }
 
     /** Sets the {@code lock_timeout} for the rest of the transaction, and returns the former one. Zero is no limit. */

@@ -148,6 +148,7 @@ public class StepService {
 
     /** A full queue comes last, so that a step that was applied before learns that. */
     private StepDecision decide(StepCall call, State state) {
+        MisspeltBundleQueues.refuse(call.step(), queues -> steps.missingQueues(call.tenant(), queues));
         StepDecision decision = StepDecision.of(call, state, settings.number(Setting.ENTRY_MAX_BYTES));
         if (call.addsMessages()) {
             PushState locked = call.messages().isEmpty() ? new PushState(Map.of(), Map.of()) : state.pushes();
