@@ -26,17 +26,18 @@ final class Calls {
     private final Supplier<String> token;
     private final Supplier<String> traceparent;
     private final Duration patience;
+    private final boolean takesTurns;
     /** Keys of a client grow, so those of calls at one time are together in the server's index. */
     private final String keyPrefix = UUID.randomUUID() + "-";
     private final AtomicLong keys = new AtomicLong();
 
     Calls(Transport http, List<URI> servers, Supplier<String> token, Supplier<String> traceparent, Duration timeout, Duration patience) {
         this(http, servers.stream().map(server -> server.toString().replaceFirst("/$", "")).toList(), new AtomicInteger(), token,
-            traceparent, timeout, patience);
+            traceparent, timeout, patience, false);
     }
 
     private Calls(Transport http, List<String> servers, AtomicInteger current, Supplier<String> token, Supplier<String> traceparent,
-                  Duration timeout, Duration patience) {
+                  Duration timeout, Duration patience, boolean takesTurns) {
         this.http = http;
         this.servers = servers;
         this.current = current;
@@ -44,14 +45,15 @@ final class Calls {
         this.token = token;
         this.traceparent = traceparent;
         this.patience = patience;
+        this.takesTurns = takesTurns;
     }
 
     Calls with(Duration otherPatience) {
-        return new Calls(http, servers, current, token, traceparent, timeout, otherPatience);
+        return new Calls(http, servers, current, token, traceparent, timeout, otherPatience, takesTurns);
     }
 
     Calls with(Supplier<String> otherToken) {
-        return new Calls(http, servers, current, otherToken, traceparent, timeout, patience);
+        return new Calls(http, servers, current, otherToken, traceparent, timeout, patience, takesTurns);
     }
 
     /** Returns a copy that wraps exceptions of the token supplier in a {@link FailedCalls.NoTokenException}. */
@@ -70,12 +72,17 @@ final class Calls {
     }
 
     Calls waitingAtMost(Duration limit) {
-        return new Calls(http, servers, current, token, traceparent, limit.compareTo(timeout) < 0 ? limit : timeout, patience);
+        return new Calls(http, servers, current, token, traceparent, limit.compareTo(timeout) < 0 ? limit : timeout, patience, takesTurns);
+    }
+
+    /** Returns a copy whose calls count towards the {@link SendLimit}. */
+    Calls takingTurns() {
+        return new Calls(http, servers, current, token, traceparent, timeout, patience, true);
     }
 
     /** Returns a copy for background calls. It uses the current server, and its failures do not make other calls fail over. */
     Calls aside() {
-        return new Calls(http, servers, new AtomicInteger(current.get()), token, traceparent, timeout, patience);
+        return new Calls(http, servers, new AtomicInteger(current.get()), token, traceparent, timeout, patience, takesTurns);
     }
 
     /** For each server, calls that go to it alone, wait so long and are not repeated. */
@@ -123,6 +130,12 @@ final class Calls {
 
     /** Any call, likewise. @param wait for how long the server may hold it back */
     HttpResponse<String> send(String method, String path, String body, Map<String, String> headers, Duration wait)
+            throws IOException, InterruptedException {
+        SendLimit.Send<HttpResponse<String>> send = () -> sendNow(method, path, body, headers, wait);
+        return takesTurns ? http.sendLimit.inTurn(timeout, send) : send.run();
+    }
+
+    private HttpResponse<String> sendNow(String method, String path, String body, Map<String, String> headers, Duration wait)
             throws IOException, InterruptedException {
         int server = current.get();
         HttpRequest.Builder request = request(server, path, wait)

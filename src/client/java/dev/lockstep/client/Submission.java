@@ -175,6 +175,8 @@ final class Submission {
     private StepAnswer answer(String sent) {
         try {
             return StepAnswer.of(calls.post("/api/v1/transaction", sent, headers));
+        } catch (SendLimit.NoTurnException e) {
+            throw failure("overloaded", String.valueOf(e.getMessage()), false, e);
         } catch (ConnectException | HttpConnectTimeoutException e) {
             throw failure("unreachable", "cannot connect to " + calls.server(), false, e);
         } catch (IOException e) {

@@ -78,6 +78,7 @@ final class Transport {
         }
     }
 
+    final SendLimit sendLimit = new SendLimit();
     private final Supplier<HttpClient> factory;
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
     /** Empty for a client of the application, which is never closed. */
