@@ -45,7 +45,7 @@ public interface Lockstep {
         apply(step);
     }
 
-    /** Reads the status of jobs, and cancels them. These calls do not join the caller's transaction. */
+    /** Reads the status of jobs, and cancels them. A cancellation does not join the caller's transaction. */
     default Jobs jobs() {
         throw new UnsupportedOperationException("jobs");
     }

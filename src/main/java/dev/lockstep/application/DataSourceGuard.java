@@ -58,6 +58,19 @@ public class DataSourceGuard implements DataSourceCheck {
         enlisted().forEach(this::check);
     }
 
+    @Override
+    public boolean mayHoldConnection() {
+        return enlisted().stream().anyMatch(DataSourceGuard::isLocksteps) || wildFly == null;
+    }
+
+    private static boolean isLocksteps(Object resource) {
+        try {
+            return DataSourceAdvice.isLockstep(String.valueOf(get(resource, "getJndiName")));
+        } catch (ReflectiveOperationException noDataSource) {
+            return false;
+        }
+    }
+
     private List<?> enlisted() {
         TransactionManager manager = wildFly;
         if (manager == null) {

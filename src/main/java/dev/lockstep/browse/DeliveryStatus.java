@@ -60,6 +60,12 @@ public record DeliveryStatus(String consumerGroup, DeliveryStatus.State state, S
             null, null, error, expired, inOrder, false, conflation, where);
     }
 
+    /** Returns the status of a message that is running for the first time, without a lease. */
+    public DeliveryStatus inFirstAttempt() {
+        return new DeliveryStatus(consumerGroup, State.RUNNING, partitionId, partition, offset, transactionId, createdAt, priority, 1,
+            null, null, null, expired, inOrder, true, conflation, where);
+    }
+
     DeliveryStatus excluded() {
         return new DeliveryStatus(consumerGroup, State.EXCLUDED, partitionId, partition, offset, transactionId, createdAt, priority, 0,
             null, null, null, expired, inOrder, false, conflation, where);

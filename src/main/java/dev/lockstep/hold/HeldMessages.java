@@ -25,12 +25,15 @@ import dev.lockstep.platform.database.Planner;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.wake.AfterCommit;
+import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -62,6 +65,8 @@ public class HeldMessages {
     private AckNotifier notifier;
     @Inject
     private AfterCommit afterCommit;
+    @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
+    private TransactionSynchronizationRegistry transaction;
     /** When this node started. */
     private final long startedAt = System.nanoTime();
 
@@ -93,6 +98,9 @@ public class HeldMessages {
             ? fast.holdNext(Caller.DEFAULT_TENANT, queue.name(), request.group(), partitionId) : NotHeld.UNDECIDED;
         if (next == NotHeld.LARGE) {
             queue.noteLarge();
+        }
+        if (next instanceof Held(HeldMessage message)) {
+            transaction.putResource(HeldMessages.class, Map.entry(message.taken().cursor(), message.message().offset()));
         }
         if (next != NotHeld.UNDECIDED) {
             return next instanceof Held one ? Optional.of(new Found(List.of(one.message()), Recheck.ON_EVENT)) : Optional.empty();
@@ -155,6 +163,11 @@ public class HeldMessages {
         Rows<Instant> kept = CursorWriteRepository.extend(pipeline, cursor, leased.token(), null, lease.isLimited());
         HeldMessage locked = new HeldMessage.Locked(leased.taken(), held.beginHandler(pipeline), false, lease);
         return new Found(kept.count() == 0 ? List.of() : List.of(locked), Recheck.after(ClaimDecision.BUSY));
+    }
+
+    /** Whether this transaction's handler is at work on the message, although its claim has moved the cursor past it. */
+    public boolean isCompletedAhead(CursorKey cursor, long offset) {
+        return Map.entry(cursor, offset).equals(transaction.getResource(HeldMessages.class));
     }
 
     /** Prepares the transaction for messages that only their lease holds. */

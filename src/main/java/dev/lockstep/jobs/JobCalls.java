@@ -1,7 +1,9 @@
 package dev.lockstep.jobs;
 
+import dev.lockstep.jobs.JobRepository.InIntake;
 import dev.lockstep.jobs.JobRepository.IntakeMark;
 import dev.lockstep.platform.configuration.Setting;
+import dev.lockstep.platform.database.CallersConnection;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
@@ -10,6 +12,7 @@ import dev.lockstep.platform.idempotency.IdempotencyKey;
 import dev.lockstep.platform.idempotency.IdempotentCalls;
 import dev.lockstep.platform.metrics.Metrics;
 import dev.lockstep.step.Cancellation;
+import dev.lockstep.step.JobStatus;
 import io.micrometer.core.instrument.Counter;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -25,10 +28,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the calls for jobs, over HTTP and in the server. It waits between transactions, so it must not be called inside one. */
+/** Runs the calls for jobs, over HTTP and in the server. It waits between transactions, so most calls cannot run inside one. */
 @NullMarked
 @ApplicationScoped
 public class JobCalls {
+    private static final String NOT_APPENDED = "earlier pushes in SQL have not reached the queue yet";
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long FIRST_PAUSE_MILLIS = 5;
     private static final long LONGEST_PAUSE_MILLIS = 50;
@@ -40,6 +44,10 @@ public class JobCalls {
 
     @Inject
     private JobService service;
+    @Inject
+    private JobReader reader;
+    @Inject
+    private CallersConnection callersConnection;
     @Inject
     private JobRepository jobs;
     @Inject
@@ -73,7 +81,27 @@ public class JobCalls {
 
     JobView status(JobName name) {
         awaitEarlierPushes(name);
-        return transactions.prepare(() -> service.status(name));
+        return transactions.prepare(() -> reader.status(name));
+    }
+
+    /**
+     * Reads on the connection of the thread's transaction. It searches the intake instead of waiting for it, because the node may have no
+     * connection left to append with, and because a snapshot would never see the append.
+     */
+    JobView statusInCallersTransaction(JobName name) {
+        return await(() -> callersConnection.read(() -> {
+            Optional<InIntake> pushed = jobs.findInIntake(name);
+            requireNoneBuffered(jobs.hasBuffered(name));
+            JobView stored = reader.status(name);
+            if (pushed.isEmpty() || stored.state() == JobStatus.State.ABSENT) {
+                return Optional.of(pushed.map(InIntake::view).orElse(stored));
+            }
+            // only the append tells whether the push is a duplicate or a newer job
+            if (!pushed.get().mayLeave()) {
+                throw new Refusal(ErrorCode.RETRY, NOT_APPENDED);
+            }
+            return Optional.empty();
+        }), NOT_APPENDED);
     }
 
     Cancelled cancel(JobName name, Removal removal, @Nullable IdempotencyKey key) {
@@ -108,10 +136,14 @@ public class JobCalls {
         cancelled.increment((double) number);
     }
 
-    /** Neither the intake nor the buffer can be searched by name. Pushes move from the first to the second. */
+    /** Neither the intake nor the buffer has an index of names. Pushes move from the first to the second. */
     private void awaitEarlierPushes(JobName name) {
         awaitIntake(name.tenant(), name.queue());
-        if (transactions.prepare(() -> jobs.hasBuffered(name))) {
+        requireNoneBuffered(transactions.prepare(() -> jobs.hasBuffered(name)));
+    }
+
+    private static void requireNoneBuffered(boolean hasBuffered) {
+        if (hasBuffered) {
             throw new Refusal(ErrorCode.RETRY, "push maintenance has buffered messages for the partition");
         }
     }
@@ -120,8 +152,7 @@ public class JobCalls {
     void awaitIntake(UUID tenant, String queue) {
         Optional<IntakeMark> mark = transactions.prepare(() -> jobs.markIntake(tenant, queue));
         if (mark.isPresent()) {
-            await(() -> mark.filter(last -> transactions.prepare(() -> jobs.hasPassed(last))),
-                "earlier pushes in SQL have not reached the queue yet");
+            await(() -> mark.filter(last -> transactions.prepare(() -> jobs.hasPassed(last))), NOT_APPENDED);
         }
     }
 

@@ -12,6 +12,7 @@ import dev.lockstep.platform.database.Sql;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.database.TransactionIds;
 import dev.lockstep.platform.json.WireTime;
+import dev.lockstep.step.JobStatus;
 import dev.lockstep.step.Push;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -124,6 +125,16 @@ public class JobRepository extends PipelineRepository {
     private static final String IS_IN_INTAKE =
         "select from lockstep.intake where queue_id = ? and id <= ? and payload is not null order by id desc limit 1";
 
+    /** Of several pushes with the name, the first one counts, and the others are duplicates. */
+    private static final String NAMED_IN_INTAKE = """
+        select i.due_at, i.due_at > statement_timestamp() as is_delayed,
+            current_setting('transaction_isolation') = 'read committed' and i.writer is distinct from pg_current_xact_id_if_assigned()
+                as may_leave
+        from (select id from lockstep.queue where tenant = ? and name = ? offset 0) q
+        cross join lateral (select writer, pushed_at + (options ->> 'delayMs')::float8 * interval '1 millisecond' as due_at
+                            from lockstep.intake where queue_id = q.id and partition_name = ? and transaction_id = ?
+                            order by id limit 1) i""";
+
     private static final String IS_BUFFERED =
         "select from lockstep.buffered_message where tenant = ? and queue_name = ? and partition_name = ? order by id limit 1";
 
@@ -135,6 +146,14 @@ public class JobRepository extends PipelineRepository {
 
     /** The last of the pushes to a queue that were in the intake at some moment. */
     record IntakeMark(long queueId, long id) {
+    }
+
+    /**
+     * A job that has not been appended yet.
+     *
+     * @param mayLeave whether the current transaction can see that happen
+     */
+    record InIntake(JobView view, boolean mayLeave) {
     }
 
     @Inject
@@ -221,6 +240,14 @@ public class JobRepository extends PipelineRepository {
     /** Empty if the intake has no push to the queue. */
     Optional<IntakeMark> markIntake(UUID tenant, String queue) {
         return select(LAST_IN_INTAKE, row -> new IntakeMark(row.getLong("queue_id"), row.getLong("id")), tenant, queue).first();
+    }
+
+    /** Reads the queue's rows in the intake. */
+    Optional<InIntake> findInIntake(JobName name) {
+        return select(NAMED_IN_INTAKE, row -> new InIntake(row.getBoolean("is_delayed")
+                ? new JobView(JobStatus.State.DELAYED, Columns.instant(row, "due_at"), List.of())
+                : new JobView(JobStatus.State.WAITING, null, List.of()), row.getBoolean("may_leave")),
+            name.tenant(), name.queue(), name.partition(), name.transactionId()).first();
     }
 
     /** Whether all pushes up to the mark have left the intake. */

@@ -27,4 +27,7 @@ public interface DataSourceCheck {
 
     /** Has the thread's transaction checked during its commit, if it is active. */
     void atCommit();
+
+    /** Whether the thread's active transaction has a connection of Lockstep's pool. True if the server does not tell. */
+    boolean mayHoldConnection();
 }

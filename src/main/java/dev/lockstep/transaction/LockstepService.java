@@ -11,7 +11,6 @@ import dev.lockstep.step.Step;
 import dev.lockstep.step.StepFailedException;
 import dev.lockstep.step.StepResult;
 import jakarta.annotation.Resource;
-import jakarta.ejb.EJB;
 import jakarta.ejb.Local;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -44,7 +43,7 @@ public class LockstepService implements Lockstep {
     private NoTransactionService outside;
     @Inject
     private DataSourceCheck dataSources;
-    @EJB
+    @Inject
     private Jobs jobs;
     @Resource(lookup = "java:comp/TransactionSynchronizationRegistry")
     private TransactionSynchronizationRegistry transaction;

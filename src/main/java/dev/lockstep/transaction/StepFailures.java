@@ -17,7 +17,7 @@ public final class StepFailures {
     }
 
     /** The exception for a caller whose transaction the step has joined. */
-    static RuntimeException ofJoined(RuntimeException thrown) {
+    public static RuntimeException ofJoined(RuntimeException thrown) {
         return SecondDataSource.caused(thrown)
             ? new StepFailedException(ErrorCode.INTERNAL.wireName(), SecondDataSource.MESSAGE, false, false, thrown)
             : failure(thrown, SecondConnection.OF_JOINED_STEP);

@@ -44,6 +44,12 @@ interface BurstCases {
     }
 
     @Test
+    default void moreTransactionsThanThePoolHasConnectionsReadAStatus() {
+        String queue = shop().queue();
+        Shop.assertNoneFails(shop().burst(48, queue, ROW + " work otherStatus commit"));
+    }
+
+    @Test
     default void aLineThatMovesIsNotTakenForStuck() {
         String queue = shop().queue();
         Shop.assertNoneFails(shop().burst(40, queue, ROW + " apply work commit"));

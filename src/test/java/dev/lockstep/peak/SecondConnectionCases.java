@@ -27,13 +27,15 @@ interface SecondConnectionCases {
     Shop shop();
 
     @Test
-    default void jobsAndQueuesNeedASecondConnectionAndOnPayaraSoDoesApply() {
+    default void cancellationsAndQueuesNeedASecondConnectionAndOnPayaraSoDoApplyAndStatus() {
         Set<String> methods = methodsOf(Lockstep.class, Jobs.class, Queues.class, Workers.class);
         // its commit would free a connection
         methods.remove(AT_COMMIT);
         Set<String> expected = methodsOf(Jobs.class, Queues.class);
         if (Shop.ON_PAYARA) {
             expected.add("Lockstep.apply/1");
+        } else {
+            expected.removeIf(method -> method.startsWith("Jobs.status/"));
         }
 
         assertFailInRequests(expected, "persist flush", methods);

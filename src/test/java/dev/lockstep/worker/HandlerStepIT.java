@@ -58,6 +58,15 @@ class HandlerStepIT {
         assertEquals(List.of("1"), messages.awaitSettled(1).rows(0));
     }
 
+    /** Later messages of a partition are claimed in another way than the first. */
+    @Test
+    void aHandlerSeesItsOwnJobRunning() {
+        ScriptedMessages messages = ScriptedMessages.of(broker, database, "scripted");
+        for (int offset = 0; offset < 3; offset++) {
+            assertEquals(List.of("RUNNING"), messages.push("status|completed").awaitSettled(offset + 1).rows(offset));
+        }
+    }
+
     @Test
     void aHandlerInRegularModeIsNotCalledAgainForAPause() {
         ScriptedMessages messages = ScriptedMessages.of(broker, database, "regular");

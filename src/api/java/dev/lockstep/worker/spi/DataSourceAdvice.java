@@ -132,7 +132,8 @@ public final class DataSourceAdvice {
         }
     }
 
-    private static boolean isLockstep(String source) {
+    /** Whether a JNDI name leads to Lockstep's pool. */
+    public static boolean isLockstep(String source) {
         return source.endsWith(LOCKSTEP) || find(source).map(DataSourceAdvice::pool)
             .filter(pool -> find(LOCKSTEP).map(DataSourceAdvice::pool).equals(Optional.of(pool))).isPresent();
     }

@@ -9,6 +9,7 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /**
  * Makes the planner settings of Lockstep's own statements, and keeps them from the SQL of applications. A transaction of Lockstep alone makes
@@ -93,6 +94,17 @@ public class Planner {
     /** Says that from here on the current transaction also runs SQL of an application. */
     public void share() {
         transaction.putResource(Planner.class, SHARED);
+    }
+
+    /** Treats the transaction of an application as shared while the code runs, and then as before. */
+    <T> T shareDuring(Supplier<T> code) {
+        Object before = transaction.getResource(Planner.class);
+        share();
+        try {
+            return code.get();
+        } finally {
+            transaction.putResource(Planner.class, before);
+        }
     }
 
     /** Whether the current transaction is shared, so that functions with their own settings save work, and the database takes those. */

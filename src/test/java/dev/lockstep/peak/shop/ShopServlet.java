@@ -97,6 +97,7 @@ public class ShopServlet extends HttpServlet {
                     throw new IllegalStateException("the job is absent");
                 }
             }
+            case "otherStatus" -> lockstep.jobs().status(queue, "p", "other");
             case "fillPool" -> Round.of(queue).fill(database);
             default -> Round.of(queue).call(word, api.ofCaller(word, queue, transaction::commit));
         }

@@ -85,6 +85,8 @@ public class Script {
             case "key" -> context.put("worker", argument, context.attempt());
             case "increment" -> context.put("worker", argument + "-sum", context.increment("worker", argument, 2));
             case "atCommit" -> lockstep.applyAtCommit(new Step().push(argument, context.attempt()));
+            case "status" -> context.execute("insert into handled (place, word) values (?, ?)", place,
+                lockstep.jobs().status(message.queue(), message.partition(), message.transactionId()).state().name());
             case "once" -> context.add(new Step().once("worker", argument, Expiry.after(Duration.ofHours(1))));
             case "onceNow" -> context.key(KeyOperation.putIfAbsent("worker", argument, 1, Expiry.after(Duration.ofHours(1))).required());
             case "create" -> context.add(new Step().key(KeyOperation.put("worker", argument, 1, Expiry.NEVER).expect(0).required()));
