@@ -11,8 +11,8 @@ import org.jspecify.annotations.NullMarked;
  * Decides how many messages a consumer prefetches, and how long it keeps them. A lease costs about the same for one message as for many,
  * so a busy consumer prefetches as many as it has completed in the last 50 ms. An idle or slow consumer prefetches nothing.
  *
- * <p>It also decides which jobs without a transaction are so short that their thread goes on before the ack is confirmed. An
- * {@link AckWindow} limits those.
+ * <p>It also decides which jobs without a transaction are short. Those are prefetched, and unless they are ordered, their thread goes on
+ * before the ack is confirmed. An {@link AckWindow} limits that.
  *
  * <p>Times are in nanoseconds. This class is not thread-safe, except for {@link #now}, {@link #isStale} and {@link #recordJob}.
  */
@@ -71,7 +71,7 @@ public final class PrefetchPolicy {
         timePerMessage = timePerMessage == 0 ? each : (3 * timePerMessage + each) / 4;
     }
 
-    /** Whether the thread of a job that took so long may go on before its ack is confirmed. */
+    /** Whether the thread of an unordered job that took so long may go on before its ack is confirmed. */
     public static boolean isShort(long took) {
         return took < LONG_JOB;
     }
@@ -91,7 +91,8 @@ public final class PrefetchPolicy {
      * Records a run: messages of an ordered partition that one thread has leased together. One that ends early, as at a failure, has leased
      * its rest in vain. The next may have twice as many messages as it handled.
      *
-     * @param took without the last ack. Otherwise a slow server would shorten the runs, and so get even more calls
+     * @param took with all acks if each job waits for its own. If only the last does, without it: a slow server would shorten the runs,
+     *     and so get even more calls
      */
     public void recordRun(int handled, int leased, long took) {
         if (handled > 0) {

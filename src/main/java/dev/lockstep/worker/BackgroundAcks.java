@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
-/** Commits the acks of short jobs whose slots have gone on. An ack is sent at once, or with the others that come during a commit. */
+/** Commits the acks of jobs whose slots have gone on. An ack is sent at once, or with the others that come during a commit. */
 @NullMarked
 final class BackgroundAcks {
     /**

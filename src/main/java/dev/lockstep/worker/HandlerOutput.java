@@ -97,6 +97,10 @@ public final class HandlerOutput {
         return pushes.isEmpty() && timers.isEmpty() && keys.isEmpty() && positions.isEmpty();
     }
 
+    synchronized boolean movesGroups() {
+        return !positions.isEmpty();
+    }
+
     /** What is still to be applied, without the ack. */
     synchronized Step step() {
         Step step = new Step();

@@ -35,16 +35,18 @@ import java.util.stream.Stream;
  * @param fromStart where the group starts if it is new: at the first message or at its registration; null for the server's default
  * @param batch the most messages in a lease, or in transactional mode in a list
  * @param leasesAhead whether a busy handler may lease messages of a work queue before it has a slot for them
+ * @param messagesPerAck the most finished jobs of an ordered partition whose acks are not confirmed
  * @param leaseSeconds 0 for the queue's leaseTime
  * @param timeout of a call; zero for the server's transaction timeout, and in regular mode for none
  * @param where the stored form of the filter, or null
  */
 record HandlerPlan(String name, String queue, String group, Boolean fromStart, Mode mode, int concurrency, int batch, boolean leasesAhead,
-                   long leaseSeconds, Duration timeout, RetryRule retry, boolean startsOnDeployment, String where) {
+                   int messagesPerAck, long leaseSeconds, Duration timeout, RetryRule retry, boolean startsOnDeployment, String where) {
     static final int MAX_CONCURRENCY = 1000;
     private static final int SPARE_CONNECTIONS = 2;
     static final int MAX_IN_FLIGHT = 100_000;
     static final int MAX_PER_TRANSACTION = 1000;
+    static final int MAX_PER_ACK = 1000;
     static final long MAX_LEASE_SECONDS = 86_400;
     /** Less than the time after which the database ends an idle transaction. */
     static final int MAX_TIMEOUT_SECONDS = 110;
@@ -97,11 +99,13 @@ record HandlerPlan(String name, String queue, String group, Boolean fromStart, M
         Boolean fromStart = group.equals(Ack.QUEUE_MODE) ? Boolean.TRUE : fromStart(options.subscription());
         require(isWithin(options.messagesPerTransaction(), 1, options.mode() == Mode.TRANSACTIONAL ? MAX_PER_TRANSACTION : 1),
             "messagesPerTransaction", "1 to " + MAX_PER_TRANSACTION + ", and 1 in regular mode");
+        require(isWithin(options.messagesPerAck(), 1, options.mode() == Mode.REGULAR ? MAX_PER_ACK : 1),
+            "messagesPerAck", "1 to " + MAX_PER_ACK + ", and 1 in transactional mode");
         int perTransaction = takesLists ? options.messagesPerTransaction() : 1;
         int batch = options.mode() == Mode.TRANSACTIONAL ? perTransaction : inFlight / options.concurrency();
         return new HandlerPlan(type.getName(), options.queue(), group, fromStart, options.mode(), options.concurrency(), batch,
-            options.mode() == Mode.TRANSACTIONAL || options.maxInFlight() == 0, options.leaseSeconds(), timeout(options),
-            RetryRule.of(options.retry()), options.startOnDeployment(), WhereParser.declaredOrNull(options.where()));
+            options.mode() == Mode.TRANSACTIONAL || options.maxInFlight() == 0, options.messagesPerAck(), options.leaseSeconds(),
+            timeout(options), RetryRule.of(options.retry()), options.startOnDeployment(), WhereParser.declaredOrNull(options.where()));
     }
 
     private static Duration timeout(QueueHandler options) {
@@ -136,7 +140,7 @@ record HandlerPlan(String name, String queue, String group, Boolean fromStart, M
     /** @throws IllegalArgumentException if the number is out of range */
     HandlerPlan withConcurrency(int other) {
         requireConcurrency(other);
-        return new HandlerPlan(name, queue, group, fromStart, mode, other, batch, leasesAhead, leaseSeconds, timeout, retry,
+        return new HandlerPlan(name, queue, group, fromStart, mode, other, batch, leasesAhead, messagesPerAck, leaseSeconds, timeout, retry,
             startsOnDeployment, where);
     }
 

@@ -118,7 +118,7 @@ final class LeasingSource implements MessageSource {
     }
 
     private Optional<Assignment> pop() {
-        List<HeldMessage> leased = worker.acksInBackground() ? queue.popRun(buffer.runLength())
+        List<HeldMessage> leased = worker.speedsUpShortJobs() ? queue.popRun(buffer.runLength(worker.messagesPerAck() > 1))
             : queue.pop(queue.allowsPrefetch() ? Math.min(worker.plan().batch(), buffer.batchSize()) : 1);
         // an event wakes only one slot for a partition, but a work queue may have messages for many
         worker.wake(leased.stream().anyMatch(held -> held.lease() != null && held.lease().sharesMore()) ? 2 : 0);

@@ -124,9 +124,9 @@ final class PrefetchBuffer {
         policy.recordRun(handled, leased, took);
     }
 
-    /** How many messages of an ordered partition a slot should lease, if its acks go in the background. */
-    synchronized int runLength() {
-        return policy.areJobsShort() ? policy.runLength() : 1;
+    /** How many messages of an ordered partition a slot should lease. */
+    synchronized int runLength(boolean evenOfLongJobs) {
+        return evenOfLongJobs || policy.areJobsShort() ? policy.runLength() : 1;
     }
 
     /** How many messages a slot should lease for itself. */

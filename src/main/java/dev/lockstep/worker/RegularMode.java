@@ -91,10 +91,14 @@ public class RegularMode {
                     ackInBackground(lease, call, disposition, took);
                 } else {
                     goesOn = settleInTurn(lease, call, disposition);
-                    recordDuration(worker, state.age());
+                }
+                recordDuration(worker, state.age());
+                if (call.output().movesGroups()) {
+                    // that may have ended the lease
+                    break;
                 }
             }
-            if (taken.hasNext()) {
+            if (taken.hasNext() || confirmsEachJob(lease)) {
                 recordRun(lease);
             }
             if (goesOn && taken.hasNext()) {
@@ -115,27 +119,40 @@ public class RegularMode {
         }
     }
 
-    /** A slot goes on only after a short job, and only if it has another. */
+    /**
+     * A slot goes on only if it has another job. On an ordered partition that needs {@code messagesPerAck}, because a repeated sequence is
+     * not idempotent, even if its jobs are. Otherwise the job must be short.
+     */
     private static Way wayOf(Lease lease, HandlerCall call, Disposition disposition, long took) {
         RunningHandler worker = lease.worker();
-        boolean isShared = call.held().isShared();
-        boolean hasAnother = isShared ? !lease.taken().hasNext() && worker.buffer().size() > 0 : lease.taken().hasNext();
-        if (!hasAnother || !(worker.isBean() || PrefetchPolicy.isShort(took))) {
+        Assignment taken = lease.taken();
+        if (!call.held().isShared()) {
+            boolean mayGoOn = taken.hasNext() && taken.begun() % worker.messagesPerAck() != 0;
+            return mayGoOn && mayShareAck(call, disposition) ? Way.SHARED_ACK : Way.IN_SLOT;
+        }
+        if (taken.hasNext() || worker.buffer().size() == 0 || !(worker.isBean() || PrefetchPolicy.isShort(took))) {
             return Way.IN_SLOT;
         }
-        if (worker.acksInBackground() && isBareAck(call, disposition) && !call.isLeaseLost()) {
+        if (worker.speedsUpShortJobs() && mayShareAck(call, disposition)) {
             return Way.SHARED_ACK;
         }
-        return isShared && !worker.keepsOrder() ? Way.COMPLETER : Way.IN_SLOT;
+        return worker.keepsOrder() ? Way.IN_SLOT : Way.COMPLETER;
     }
 
-    private static boolean isBareAck(HandlerCall call, Disposition disposition) {
-        return disposition.action() == Action.COMPLETE && call.output().isEmpty();
+    private static boolean mayShareAck(HandlerCall call, Disposition disposition) {
+        return disposition.action() == Action.COMPLETE && call.output().isEmpty() && !call.isLeaseLost();
+    }
+
+    /** Whether each job of an ordered partition waits for its ack. */
+    private static boolean confirmsEachJob(Lease lease) {
+        return !lease.taken().messages().getFirst().isShared() && lease.worker().messagesPerAck() == 1;
     }
 
     private void ackInBackground(Lease lease, HandlerCall call, Disposition disposition, long took) {
         AckWindow window = lease.window();
         boolean isShared = call.held().isShared();
+        // messagesPerAck limits the number of jobs instead
+        long work = isShared ? took : 0;
         lease.worker().acks().submit(new Finished(call, disposition, window, () -> settle(lease, call, disposition), isConfirmed -> {
             try {
                 if (isShared) {
@@ -144,10 +161,10 @@ public class RegularMode {
                     window.refuseRun();
                 }
             } finally {
-                window.remove(took);
+                window.remove(work);
             }
         }));
-        window.add(took);
+        window.add(work);
         window.awaitRoom();
     }
 
@@ -199,13 +216,13 @@ public class RegularMode {
 
     private static void recordJob(Lease lease, HandlerCall call, long took) {
         lease.worker().buffer().recordJob(took);
-        if (!lease.taken().hasNext() && !call.held().isShared()) {
+        if (!lease.taken().hasNext() && !call.held().isShared() && !confirmsEachJob(lease)) {
             recordRun(lease);
         }
     }
 
     private static void recordRun(Lease lease) {
-        if (lease.worker().acksInBackground()) {
+        if (lease.worker().speedsUpShortJobs()) {
             Assignment run = lease.taken();
             lease.worker().buffer().recordRun(run.begun(), run.messages().size(), run.age());
         }

@@ -22,8 +22,11 @@ interface RunningHandler {
     /** Whether it is a message-driven bean, which acks each message by itself. */
     boolean isBean();
 
-    /** Whether its slots go on while the acks of short jobs are under way. */
-    boolean acksInBackground();
+    /** Whether it leases runs of short jobs from ordered partitions, and its slots do not wait for the acks of short unordered jobs. */
+    boolean speedsUpShortJobs();
+
+    /** The most finished jobs of an ordered partition whose acks are not confirmed. With 1, each job waits for its own. */
+    int messagesPerAck();
 
     PrefetchBuffer buffer();
 

@@ -137,8 +137,13 @@ final class Worker implements RunningHandler {
     }
 
     @Override
-    public boolean acksInBackground() {
+    public boolean speedsUpShortJobs() {
         return !plan.isTransactional() && plan.leasesAhead() && !isSequential && queue.sharesAcks();
+    }
+
+    @Override
+    public int messagesPerAck() {
+        return queue.sharesAcks() ? plan.messagesPerAck() : 1;
     }
 
     @Override

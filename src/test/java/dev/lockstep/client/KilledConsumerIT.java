@@ -45,9 +45,9 @@ class KilledConsumerIT {
         return LockstepArchive.with();
     }
 
-    /** Beside the unconfirmed jobs, the one that was about to be acked may come again. */
+    /** Beside the unconfirmed jobs of a work queue, the one that was about to be acked may come again. */
     @ParameterizedTest
-    @CsvSource({"0, 6000, 1001, false", "0, 6000, 1001, true", "1, 600, 50, false", "1, 600, 50, true", "20, 40, 1, false",
+    @CsvSource({"0, 6000, 1001, false", "0, 600, 1, true", "1, 600, 50, false", "1, 300, 1, true", "20, 40, 1, false",
         "20, 40, 1, true"})
     void aKillLosesNothingAndRepeatsLittle(int millis, int jobs, int mostRepeated, boolean ordered) throws Exception {
         TestQueue queue = new TestQueue("ordered", ordered);

@@ -77,7 +77,8 @@ class LostLeaseIT {
             AtomicBoolean hasEndedLease = new AtomicBoolean();
             CountDownLatch last = new CountDownLatch(1);
             long stopped = System.nanoTime();
-            ConsumerContext context = new ConsumerContext(client.calls, Subscription.to(arguments[1], "g"), false, () -> stopped);
+            Subscription runs = Subscription.to(arguments[1], "g").messagesPerAck(100);
+            ConsumerContext context = new ConsumerContext(client.calls, runs, false, () -> stopped);
             Consumer consumer = new Consumer(context, Consumers.STANDARD, StepHandling.of(context, (message, delivery) -> {
                 if (message.offset() == 1 && !hasEndedLease.getAndSet(true)) {
                     client.apply(new Step().ack(delivery.ack().retry()));

@@ -109,7 +109,7 @@ class PopSizerTest {
 
         sizer.notePop(WORK_QUEUE, BackgroundAcks.SHORT_JOBS, 30, 1);
         assertEquals(prefetches, sizer.next(0, 0).isPresent());
-        sizer.notePop(ORDERED, BackgroundAcks.SHORT_JOBS, 1, 1);
+        sizer.notePop(ORDERED, BackgroundAcks.PREFETCH_ONLY, 1, 1);
         assertEquals(prefetches ? 15 : 1, sizer.next(1, 0).orElseThrow().batch());
     }
 

@@ -16,8 +16,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -31,13 +33,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A consumer with the defaults and one thread. The test controls its clock, so a job takes only the time that it says. The first pop takes
- * job 0 alone, and on an ordered queue the next has a run.
+ * A consumer with the defaults and one thread. The test controls its clock, so a job takes only the time that it says. On an ordered queue
+ * the jobs 0 and 1 come alone, and the next pop has a run. With {@code messagesPerAck}, the run begins at job 1.
  */
 @ArquillianTest
 @RunAsClient
 class ShortJobsIT {
     private static final String BATCH = "/api/v1/ack/batch";
+    private static final String STEP = "/api/v1/transaction";
     private static final String SHORTEN = "/api/v1/pull/shorten";
 
     private final TestQueue queue = new TestQueue();
@@ -47,6 +50,9 @@ class ShortJobsIT {
     private final CompletableFuture<Void> batchesPass = new CompletableFuture<>();
     private final CompletableFuture<Step> gate = new CompletableFuture<>();
     private Subscription subscription = Subscription.to(queue.name(), "g").leaseSeconds(300);
+    /** After this many calls, steps are held like batches. */
+    private volatile int holdsStepsFrom = Integer.MAX_VALUE;
+    private IntFunction<String> partition = job -> "Default";
     private Gateway gateway;
     private Consumer consumer;
 
@@ -58,7 +64,7 @@ class ShortJobsIT {
     @BeforeEach
     void start() throws IOException {
         gateway = new Gateway(step -> null, answer -> answer, path -> {
-            if (path.equals(BATCH)) {
+            if (path.equals(BATCH) || path.equals(STEP) && calls.size() >= holdsStepsFrom) {
                 batchesPass.join();
             }
             return path;
@@ -76,7 +82,8 @@ class ShortJobsIT {
 
     private void consume(int jobs, StepHandler handler) {
         Step all = new Step();
-        IntStream.range(0, jobs).forEach(job -> all.push(Push.to(queue.name(), job).transactionId("" + job)));
+        IntStream.range(0, jobs)
+            .forEach(job -> all.push(Push.to(queue.name(), job).partition(partition.apply(job)).transactionId("" + job)));
         client.apply(all);
         ConsumerContext context = new ConsumerContext(gateway.client(Duration.ZERO).calls, subscription, false, clock::get);
         consumer = new Consumer(context, Consumers.STANDARD, StepHandling.of(context, (message, delivery) -> {
@@ -107,8 +114,8 @@ class ShortJobsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, 4999, true", "false, 5000, false", "true, 4999, true", "true, 5000, false"})
-    void aJobOfFiveMillisWaitsForItsAck(boolean ordered, long micros, boolean goesOn) {
+    @CsvSource({"false, 4999, true", "false, 5000, false", "true, 4999, false", "true, 5000, false"})
+    void aJobWaitsForItsAckIfItIsOrderedOrTakesFiveMillis(boolean ordered, long micros, boolean goesOn) {
         queue.configure("ordered", ordered);
         batchesPass.complete(null);
 
@@ -119,16 +126,52 @@ class ShortJobsIT {
         assertEquals(goesOn, gateway.steps() < 8);
     }
 
-    /** After 46 jobs of 1 ms, one more of almost 5 ms would exceed the limit. On a partition, job 0 has waited for its own ack. */
-    @ParameterizedTest
-    @CsvSource({"false, 46", "true, 47"})
-    void aThreadLeavesAtMost50MillisOfWorkUnconfirmed(boolean ordered, int jobs) {
-        queue.configure("ordered", ordered);
+    /** After 46 jobs of 1 ms, one more of almost 5 ms would exceed the limit. */
+    @Test
+    void aThreadLeavesAtMost50MillisOfWorkUnconfirmed() {
+        queue.configure("ordered", false);
 
         consume(60, (message, delivery) -> take(1000));
 
-        assertWaitsAfter(jobs);
+        assertWaitsAfter(46);
         assertEachOnce(IntStream.range(0, 60));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, Default, false", "false, customer, false", "false, customer, true"})
+    void aPrefetchedJobOfAPartitionWaitsForTheAckBeforeIt(boolean ordered, String name, boolean batchAcks) {
+        queue.configure("ordered", ordered);
+        partition = job -> name;
+        subscription = batchAcks ? subscription.batchAcks(true) : subscription;
+        holdsStepsFrom = 4;
+
+        consume(8, (message, delivery) -> null);
+
+        assertWaitsAfter(4);
+        assertEquals(5, queue.depth("g"));
+        assertEquals(State.RUNNING, client.jobs().status(queue.name(), name, "7").state());
+        assertEachOnce(IntStream.range(0, 8));
+    }
+
+    @Test
+    void partitionsShareAStepInTheMiddleOfTheirRuns() {
+        partition = job -> "p" + job % 2;
+        subscription = subscription.concurrency(2);
+        HeldAcks both = new HeldAcks(2);
+        CyclicBarrier together = new CyclicBarrier(2, () -> both.install(consumer, false));
+
+        consume(16, (message, delivery) -> {
+            if (message.offset() == 4) {
+                gate.join();
+                together.await(1, TimeUnit.MINUTES);
+            }
+            return null;
+        });
+        gate.complete(null);
+
+        await().until(() -> queue.depth("g") == 0);
+        assertTrue(both.isReleased());
+        assertEquals(IntStream.range(0, 16).mapToObj(job -> job + "@1").sorted().toList(), calls.stream().sorted().toList());
     }
 
     @ParameterizedTest
@@ -150,13 +193,13 @@ class ShortJobsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"step", "dead letter", "failure", "long job"})
+    @ValueSource(strings = {"step", "dead letter", "failure"})
     void noOutcomeOvertakesTheEarlierAcksOfItsPartition(String outcome) {
+        subscription = subscription.messagesPerAck(100);
         consume(8, (message, delivery) -> message.offset() != 3 ? null : switch (outcome) {
             case "step" -> new Step().push(queue.name() + "-out", 1);
             case "dead letter" -> new Step().ack(delivery.ack().deadLetter("invalid"));
-            case "failure" -> throw new IOException("the service is down");
-            default -> take(5000);
+            default -> throw new IOException("the service is down");
         });
 
         assertWaitsAfter(4);
@@ -165,17 +208,21 @@ class ShortJobsIT {
         await().until(() -> gateway.steps() > 1 && queue.depth("g") <= 5);
     }
 
-    @Test
-    void aRefusedAckEndsTheRun() {
-        consume(60, (message, delivery) -> take(1000));
-        assertWaitsAfter(47);
+    /** Job 5 returns a step, so it waits for the earlier acks. */
+    @ParameterizedTest
+    @CsvSource({"false, 5", "true, 1"})
+    void aRefusedAckEndsTheRun(boolean sharesAcks, int firstRepeated) {
+        subscription = sharesAcks ? subscription.messagesPerAck(100) : subscription;
+        holdsStepsFrom = 6;
+        consume(12, (message, delivery) -> message.offset() == 5 ? new Step().push(queue.name() + "-out", 1) : null);
+        assertWaitsAfter(6);
 
         assertEquals(200, queue.control("release").status());
         batchesPass.complete(null);
 
         await().until(() -> queue.depth("g") == 0);
         consumer.close();
-        assertEquals(IntStream.concat(IntStream.range(0, 47), IntStream.range(1, 60)).mapToObj(Integer::toString).toList(),
+        assertEquals(IntStream.concat(IntStream.range(0, 6), IntStream.range(firstRepeated, 12)).mapToObj(Integer::toString).toList(),
             calls.stream().map(call -> call.split("@")[0]).toList());
     }
 
@@ -183,8 +230,9 @@ class ShortJobsIT {
     @ValueSource(booleans = {false, true})
     void aStopWaitsForTheAcksAndRepeatsNothing(boolean ordered) {
         queue.configure("ordered", ordered);
+        holdsStepsFrom = 46;
         consume(60, (message, delivery) -> take(1000));
-        assertWaitsAfter(ordered ? 47 : 46);
+        assertWaitsAfter(46);
 
         consumer.requestStop();
         batchesPass.complete(null);

@@ -40,8 +40,8 @@ class SubscriptionTest {
 
     @Test
     void eachOptionAllowsMoreOnItsOwnKindOfPartitionAndTurnsTheDefaultOffOnBoth() {
-        assertEquals("SHORT_JOBS SHORT_JOBS", backgroundAcks(plain));
-        assertEquals("ALL_JOBS SHORT_JOBS", backgroundAcks(batching));
+        assertEquals("SHORT_JOBS PREFETCH_ONLY", backgroundAcks(plain));
+        assertEquals("ALL_JOBS PREFETCH_ONLY", backgroundAcks(batching));
         assertEquals("SHORT_JOBS ALL_JOBS", backgroundAcks(plain.messagesPerAck(2)));
         assertEquals("NONE NONE", backgroundAcks(plain.batchAcks(false)));
         assertEquals("NONE NONE", backgroundAcks(plain.messagesPerAck(1)));

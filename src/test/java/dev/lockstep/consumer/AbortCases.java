@@ -23,9 +23,9 @@ public interface AbortCases extends Cases {
         });
     }
 
-    /** A run whose acks go in the background cannot know of an abort, so it may begin the next jobs during its first 100 ms. */
+    /** A run whose acks go in the background cannot know of an abort, so it may begin the next jobs during its first 250 ms. */
     private static String beyondRun(Run run) {
-        return run.has(Trait.MESSAGES_PER_ACK) ? "work:100; " : "";
+        return run.has(Trait.MESSAGES_PER_ACK) ? "work:260; " : "";
     }
 
     /** Only a consumer in the server keeps the job of a transaction under a lease, and only on a work queue. */

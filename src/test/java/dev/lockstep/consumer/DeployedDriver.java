@@ -43,7 +43,7 @@ abstract class DeployedDriver implements Driver {
         String access = variant.has(Trait.JPA) ? "-jpa" : "-jdbc";
         return prefix + (variant.has(Trait.LISTS) ? "-lists" : "") + (variant.has(Trait.TRANSACTIONAL) ? access : "-regular")
             + (variant.has(Trait.MAX_IN_FLIGHT) ? "-batch" : "") + (variant.has(Trait.TIMEOUT) ? "-timed" : "")
-            + (variant.has(Trait.ORDERED) ? "-ordered" : "-work");
+            + (variant.has(Trait.MESSAGES_PER_ACK) ? "-runs" : "") + (variant.has(Trait.ORDERED) ? "-ordered" : "-work");
     }
 
     /** Creates the queue anew. The server does not prefetch if it has {@code maxDeliveries}. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.testing.Http;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -21,9 +22,11 @@ final class HandlerDriver extends DeployedDriver {
         Variant plain = IN_TRANSACTION.with(Trait.RESULTS, Trait.STOP_SIGNAL);
         Variant lists = plain.with(Trait.PREFETCH, Trait.LISTS);
         Variant regular = Variant.of(Trait.RESULTS, Trait.STOP_SIGNAL, Trait.PREFETCH);
-        return Variant.onBothQueues(regular, regular.with(Trait.MAX_IN_FLIGHT), plain.with(Trait.JPA),
+        List<Variant> all = new ArrayList<>(Variant.onBothQueues(regular, regular.with(Trait.MAX_IN_FLIGHT), plain.with(Trait.JPA),
             plain.with(Trait.PREFETCH, Trait.UNUSED_LIST_OPTION), lists, lists.with(Trait.JPA),
-            regular.with(Trait.TIMEOUT), plain.with(Trait.PREFETCH, Trait.TIMEOUT), lists.with(Trait.TIMEOUT));
+            regular.with(Trait.TIMEOUT), plain.with(Trait.PREFETCH, Trait.TIMEOUT), lists.with(Trait.TIMEOUT)));
+        all.add(regular.with(Trait.ORDERED, Trait.MESSAGES_PER_ACK));
+        return all;
     }
 
     /** Lists run with JPA on an ordered queue, and with JDBC on a work queue. */

@@ -1,5 +1,6 @@
 package dev.lockstep.consumer;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.lockstep.step.Step;
@@ -16,6 +17,32 @@ public interface OrderCases extends Cases {
         variants().where(variant -> variant.has(Trait.ORDERED) || variant.has(Trait.FIFO)).together(Run::startWarm, run -> {
             run.push(40, job -> job % 13 == 12 ? "work:" + (150 + 10 * job) : job == 1 ? "throw | ok" : "ok").awaitSettled();
             assertEquals(IntStream.range(0, 40).mapToObj(job -> job + (job == 1 ? "@2" : "@1")).toList(), run.committed());
+        });
+    }
+
+    /**
+     * One job copies a cart to its order, and the next empties the cart. Each is idempotent, but their sequence is not. The last copy of
+     * each round ends the lease, so that no further ack is accepted, as after a crash.
+     */
+    @Test
+    default void aCrashLeavesNoOrderEmpty() {
+        int rounds = 3;
+        int jobs = 30;
+        variants().where(variant -> !variant.has(Trait.TRANSACTIONAL) && !variant.has(Trait.MESSAGES_PER_ACK)).each(run -> {
+            String crash = "; once:sql:update lockstep.cursor set lease_until = clock_timestamp() where lease_until is not null"
+                + " and partition_id in (select p.id from lockstep.partition p join lockstep.queue q on q.id = p.queue_id"
+                + " where q.name = '" + run.queue + "'); clock";
+            run.onOnePartition().startWarm();
+            for (int round = 0; round < rounds; round++) {
+                int before = run.notes("clock").size();
+                run.push(jobs, job -> job % 2 == 1 ? "cart:empty" : "cart:copy" + (job == jobs - 2 ? crash : ""));
+                await().until(() -> run.notes("clock").size() > before);
+                // the server learns from a push that the partition is free
+                run.push("cart:copy", "cart:empty").awaitSettled();
+            }
+
+            assertEquals(List.of(), run.notes("order").stream().filter(order -> order.endsWith("empty")).toList());
+            assertEquals(rounds * (jobs + 2) + rounds, run.calls().size(), "each crash repeats one job");
         });
     }
 

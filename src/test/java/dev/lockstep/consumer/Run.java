@@ -43,6 +43,7 @@ public final class Run implements AutoCloseable {
     final String group;
     private int concurrency = 1;
     private int partitions = 1;
+    private boolean usesOnePartition;
     /** Longer than any wait, so that a lease that is left behind fails the case. */
     private int leaseSeconds = 300;
     private int pushed;
@@ -86,6 +87,12 @@ public final class Run implements AutoCloseable {
     /** On an ordered queue, job n goes to partition n modulo this count. */
     Run partitions(int count) {
         partitions = count;
+        return this;
+    }
+
+    /** All jobs go to one ordered partition: {@code Default} of an ordered queue, or a named one of a work queue. */
+    Run onOnePartition() {
+        usesOnePartition = true;
         return this;
     }
 
@@ -184,8 +191,8 @@ public final class Run implements AutoCloseable {
     }
 
     private Push message(int number, String script) {
-        return Push.to(queue, id + " " + number + " " + script)
-            .partition(has(Trait.ORDERED) ? "p" + Math.floorMod(number, partitions) : null);
+        boolean isNamed = usesOnePartition ? !has(Trait.ORDERED) : has(Trait.ORDERED);
+        return Push.to(queue, id + " " + number + " " + script).partition(isNamed ? "p" + Math.floorMod(number, partitions) : null);
     }
 
     /** Leases what another consumer of the group would get now. */

@@ -33,7 +33,8 @@ class HandlerPlanTest {
     }
 
     @QueueHandler(queue = "q", group = "g", subscription = Subscribe.NEW, mode = Mode.REGULAR, concurrency = 1000, maxInFlight = 100_000,
-            leaseSeconds = 86_400, timeoutSeconds = 110, retry = @Retry(delayMillis = LONGEST, multiplier = 100, maxDelayMillis = LONGEST))
+            messagesPerAck = 1000, leaseSeconds = 86_400, timeoutSeconds = 110,
+            retry = @Retry(delayMillis = LONGEST, multiplier = 100, maxDelayMillis = LONGEST))
     private static class Largest {
     }
 
@@ -43,12 +44,14 @@ class HandlerPlanTest {
         assertEquals(List.of("__QUEUE_MODE__", 1, 1, true, true),
             List.of(plan.group(), plan.concurrency(), plan.batch(), plan.isTransactional(), plan.startsOnDeployment()));
         assertEquals(Boolean.TRUE, plan.fromStart());
+        assertEquals(1, plan.messagesPerAck());
     }
 
     @Test
     void acceptsValuesAtTheLimits() {
         HandlerPlan plan = plan(Largest.class);
         assertEquals(100, plan.batch());
+        assertEquals(1000, plan.withConcurrency(2).messagesPerAck());
         assertEquals(LONGEST, plan.retry().delayAfter(1));
         assertEquals(Boolean.FALSE, plan.fromStart());
     }
@@ -101,6 +104,18 @@ class HandlerPlanTest {
     private static class ManyInFlight {
     }
 
+    @QueueHandler(queue = "q", mode = Mode.REGULAR, messagesPerAck = 0)
+    private static class NonePerAck {
+    }
+
+    @QueueHandler(queue = "q", mode = Mode.REGULAR, messagesPerAck = 1001)
+    private static class ManyPerAck {
+    }
+
+    @QueueHandler(queue = "q", messagesPerAck = 2)
+    private static class SharedAckInTransaction {
+    }
+
     @QueueHandler(queue = "q", leaseSeconds = -1)
     private static class NegativeLease {
     }
@@ -137,7 +152,7 @@ class HandlerPlanTest {
     void namesTheHandlerWhoseValueIsOutOfRange() {
         for (Class<?> type : List.of(NoQueue.class, NoConcurrency.class, MuchConcurrency.class, FewInFlight.class, ManyInFlight.class,
                 NegativeLease.class, LongLease.class, LongTimeout.class, NegativeDelay.class, LongDelay.class, LongMaximum.class,
-                Shrinking.class, NoNumber.class)) {
+                Shrinking.class, NoNumber.class, NonePerAck.class, ManyPerAck.class, SharedAckInTransaction.class)) {
             IllegalArgumentException refusal = assertThrows(IllegalArgumentException.class, () -> plan(type), type.getName());
             assertTrue(refusal.getMessage().contains(type.getName()), refusal.getMessage());
         }
@@ -187,7 +202,7 @@ class HandlerPlanTest {
     }
 
     private static HandlerPlan plan(Mode mode, int concurrency) {
-        return new HandlerPlan("h", "q", "g", true, mode, concurrency, 1, true, 0, Duration.ZERO,
+        return new HandlerPlan("h", "q", "g", true, mode, concurrency, 1, true, 1, 0, Duration.ZERO,
             new HandlerPlan.RetryRule(0, 1, 0, List.of(), false), true, null);
     }
 

@@ -21,7 +21,7 @@ class PoolRuleTest {
     private final SharingNotice notice = new SharingNotice(now::get);
 
     private static HandlerPlan plan(int concurrency) {
-        return new HandlerPlan("h", "q", "g", true, Mode.TRANSACTIONAL, concurrency, 1, true, 0, Duration.ZERO,
+        return new HandlerPlan("h", "q", "g", true, Mode.TRANSACTIONAL, concurrency, 1, true, 1, 0, Duration.ZERO,
             new HandlerPlan.RetryRule(0, 1, 0, List.of(), false), true, null);
     }
 

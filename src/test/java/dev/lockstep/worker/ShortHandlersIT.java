@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.step.Ack;
+import dev.lockstep.step.Position;
 import dev.lockstep.step.Push;
+import dev.lockstep.step.Step;
 import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
@@ -26,8 +28,11 @@ import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Short jobs of a handler in regular mode, with the defaults. Its first jobs only show it that they are short. */
+/** Short jobs of a handler in regular mode, on an ordered partition. Its first jobs only show it that they are short. */
 @ArquillianTest
 class ShortHandlersIT {
     private static final int JOBS = 400;
@@ -48,9 +53,15 @@ class ShortHandlersIT {
         return queue;
     }
 
-    private HandlerRegistration start(TestQueue queue, MessageHandler<Message> handler) {
+    private HandlerRegistration start(TestQueue queue, int messagesPerAck, MessageHandler<Message> handler) {
+        return start(queue, messagesPerAck, 0, handler);
+    }
+
+    private HandlerRegistration start(TestQueue queue, int messagesPerAck, int maxInFlight, MessageHandler<Message> handler) {
         calls.clear();
-        return HandlerRegistration.start(ShortHandlersIT.class, Map.of("queue", queue.name(), "mode", Mode.REGULAR), (message, context) -> {
+        Map<String, ?> options =
+            Map.of("queue", queue.name(), "mode", Mode.REGULAR, "messagesPerAck", messagesPerAck, "maxInFlight", maxInFlight);
+        return HandlerRegistration.start(ShortHandlersIT.class, options, (message, context) -> {
             calls.add(message.payload() + "@" + context.attempt());
             return handler.onMessage(message, context);
         });
@@ -62,8 +73,8 @@ class ShortHandlersIT {
     }
 
     /** How often the cursor was written for all jobs. One job by itself takes a lease and an ack. */
-    private long writes(TestQueue queue, long jobMillis) {
-        HandlerRegistration handler = start(queue, (message, context) -> work(message.offset() < 40 ? jobMillis : 0));
+    private long writes(TestQueue queue, int messagesPerAck, int maxInFlight, long jobMillis) {
+        HandlerRegistration handler = start(queue, messagesPerAck, maxInFlight, (message, context) -> work(jobMillis));
         try (handler) {
             assertEachOnceInOrder(queue);
         }
@@ -78,25 +89,33 @@ class ShortHandlersIT {
     }
 
     @Test
-    void shortJobsShareLeasesAndAcks() {
-        assertTrue(writes(filled(), 0) < JOBS);
+    void shortJobsShareLeasesButNoAcks() {
+        long writes = writes(filled(), 1, 0, 0);
+        assertTrue(writes >= JOBS && writes < 2 * JOBS - 1, writes + " writes");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 100})
+    void withMessagesPerAckTheyShareBoth(int maxInFlight) {
+        assertTrue(writes(filled(), 100, maxInFlight, 0) < JOBS);
     }
 
     @Test
-    void longJobsDoNot() {
-        assertTrue(writes(filled(), 5) >= 2 * 40);
+    void longJobsShareNeither() {
+        assertTrue(writes(filled(), 1, 0, 5) >= 2 * JOBS - 1);
     }
 
     @Test
     void norDoJobsWhoseDeliveriesAreCounted() {
-        assertTrue(writes(filled("maxDeliveries", 3), 0) >= 2 * JOBS - 1);
+        assertTrue(writes(filled("maxDeliveries", 3), 100, 0, 0) >= 2 * JOBS - 1);
     }
 
-    @Test
-    void stepsAndFailuresKeepTheirPlaceAndCostNoOtherAttempt() {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 100})
+    void stepsAndFailuresKeepTheirPlaceAndCostNoOtherAttempt(int messagesPerAck) {
         TestQueue queue = filled("retryLimit", 1);
         TestQueue next = new TestQueue();
-        HandlerRegistration handler = start(queue, (message, context) -> {
+        HandlerRegistration handler = start(queue, messagesPerAck, (message, context) -> {
             if (message.offset() % 50 == 10) {
                 context.push(Push.to(next.name(), message.offset()));
             }
@@ -113,10 +132,28 @@ class ShortHandlersIT {
     }
 
     @Test
-    void theJobsBehindALongOneAreReleased() {
+    void aStepThatMovesTheGroupEndsTheRun() {
+        TestQueue queue = filled();
+        HandlerRegistration handler = start(queue, 1, (message, context) -> {
+            if (message.offset() % 50 == 20) {
+                context.add(new Step().position(Position.at(queue.name(), Ack.QUEUE_MODE, "Default", message.offset() + 30)));
+            }
+            return HandlerResult.completed();
+        });
+        try (handler) {
+            await().until(() -> queue.depth(Ack.QUEUE_MODE) == 0);
+        }
+
+        assertEquals(IntStream.range(0, JOBS).filter(job -> job % 50 <= 20).mapToObj(job -> job + "@1").toList(), calls);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 100})
+    void theJobsBehindALongOneAreReleased(int messagesPerAck) {
         TestQueue queue = filled();
         CompletableFuture<HandlerResult> gate = new CompletableFuture<>();
-        HandlerRegistration handler = start(queue, (message, context) -> message.offset() == 200 ? gate.join() : HandlerResult.completed());
+        HandlerRegistration handler =
+            start(queue, messagesPerAck, (message, context) -> message.offset() == 200 ? gate.join() : HandlerResult.completed());
         try (handler) {
             try {
                 await().until(() -> database.number("select count(*)" + CURSOR + " and c.committed = 199 and c.lease_end = 200",
@@ -128,10 +165,11 @@ class ShortHandlersIT {
         }
     }
 
-    @Test
-    void aStopRepeatsNothing() {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 100})
+    void aStopRepeatsNothing(int messagesPerAck) {
         TestQueue queue = filled();
-        HandlerRegistration handler = start(queue, (message, context) -> {
+        HandlerRegistration handler = start(queue, messagesPerAck, (message, context) -> {
             if (message.offset() == 200) {
                 await().dontCatchUncaughtExceptions().pollInSameThread().until(context::isStopRequested);
             }
@@ -145,15 +183,16 @@ class ShortHandlersIT {
             .map(one -> one.get("data") + "@" + one.get("deliveryAttempt")).toList());
     }
 
-    @Test
-    void aSlotLeavesAtMost50MillisOfWorkUnconfirmed() {
+    @ParameterizedTest
+    @CsvSource({"1, 0", "1, 100", "5, 0"})
+    void aSlotLeavesAtMostMessagesPerAckUnconfirmed(int messagesPerAck, int maxInFlight) {
         TestQueue queue = filled();
-        HandlerRegistration handler = start(queue, (message, context) -> work(message.offset() < 100 ? 0 : 1));
+        HandlerRegistration handler = start(queue, messagesPerAck, maxInFlight, (message, context) -> work(message.offset() < 100 ? 0 : 1));
         try (handler) {
             await().pollInterval(Duration.ofMillis(1)).until(() -> calls.size() > 100);
             try (SqlSession rival = SqlSession.open().run("select" + CURSOR + " for update of c", queue.name())) {
                 long confirmed = database.number("select c.committed + 1" + CURSOR, queue.name());
-                await().during(Duration.ofMillis(300)).until(() -> calls.size() <= Math.max(100, confirmed) + 50);
+                await().during(Duration.ofMillis(300)).until(() -> calls.size() <= confirmed + messagesPerAck);
                 rival.rollback();
             }
             assertEachOnceInOrder(queue);

@@ -55,11 +55,19 @@ public @interface QueueHandler {
 
     /**
      * How many messages this handler may hold at once on each node: those that it processes, and in regular mode those that are leased
-     * with them and come next. From the concurrency to 100,000. With 0, a busy handler prefetches from a work queue. It also
-     * prefetches jobs of less than 5 ms from a partition, and does not wait for the acks of such jobs.
+     * with them and come next. From the concurrency to 100,000. With 0, a busy handler prefetches from a work queue, and does not
+     * wait for the acks of jobs of less than 5 ms that have no partition. It also prefetches such short jobs from an ordered partition.
      * Transactional mode has {@link #messagesPerTransaction} instead.
      */
     int maxInFlight() default 0;
+
+    /**
+     * How many finished jobs of an ordered partition a crash may repeat in regular mode, 1 to 1000. With 1, a job starts only when the ack
+     * before it is confirmed. With more, a slot handles up to this many jobs of any length before it waits, as far as {@link #maxInFlight}
+     * lets it lease them together. It has no effect on a queue with limits or {@code maxDeliveries}, or while steps are recorded. In
+     * transactional mode it must be 1.
+     */
+    int messagesPerAck() default 1;
 
     /**
      * The seconds of the lease in regular mode and on a work queue, which is renewed while the handler runs: 0 for the queue's

@@ -22,7 +22,7 @@ import java.util.function.BooleanSupplier;
  * One call of a scripted job, in the JVM of the tests or in the server. The text of its message is {@code <run> <number> <script>}.
  *
  * <p>A script has a part for each attempt, and the last part also serves all further attempts. For example, {@code gate; throw | ok} waits
- * and fails at first, and then succeeds. Each job also writes a {@link JobRow}.
+ * and fails at first, and then succeeds. Each job also writes a {@link JobRow}, except those of a cart, which must be short.
  */
 public record Job(String run, int number, JobContext context) {
     /** A failure that another attempt would repeat. */
@@ -69,7 +69,7 @@ public record Job(String run, int number, JobContext context) {
                 return result;
             }
         }
-        if (!context.isTransactional()) {
+        if (!context.isTransactional() && !script.startsWith("cart:")) {
             writeRow();
         }
         return HandlerResult.completed();
@@ -89,6 +89,7 @@ public record Job(String run, int number, JobContext context) {
             case "retry" -> new HandlerResult(HandlerResult.Kind.RETRY, Duration.ofMillis(Long.parseLong(argument)), null);
             case "snooze" -> new HandlerResult(HandlerResult.Kind.ABANDON, Duration.ofMillis(Long.parseLong(argument)), "snoozed");
             case "abandonOnce" -> isFirst(word) ? HandlerResult.abandon("not now") : HandlerResult.completed();
+            case "once" -> isFirst(word) ? execute(argument) : HandlerResult.completed();
             default -> {
                 act(word, argument);
                 yield HandlerResult.completed();
@@ -124,6 +125,7 @@ public record Job(String run, int number, JobContext context) {
                     throw new IOException("the bank was down");
                 }
             }
+            case "cart" -> changeCart(argument);
             case "sql" -> context.withConnection(statement(argument));
             case "deposit" -> JobRow.deposit(context.entities().orElseThrow(), argument);
             case "increment" -> JobRow.increment(context.entities().orElseThrow(), argument);
@@ -140,6 +142,15 @@ public record Job(String run, int number, JobContext context) {
             case "hangAfterCommit" -> context.synchronize(() -> { }, () -> waitIgnoringInterrupts(() -> false), () -> { });
             case "hangAfterRollback" -> context.synchronize(() -> { }, () -> { }, () -> waitIgnoringInterrupts(() -> false));
             default -> throw new IllegalArgumentException("unknown word " + word);
+        }
+    }
+
+    /** {@code copy} notes what the order gets. {@code empty} empties the cart that the job before it has copied. */
+    private void changeCart(String action) {
+        if (action.equals("copy")) {
+            note("order", Journal.of(run).contains("emptied " + (number + 1)) ? " empty" : " filled");
+        } else {
+            note("emptied", "");
         }
     }
 

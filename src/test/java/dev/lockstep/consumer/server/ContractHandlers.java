@@ -74,6 +74,12 @@ public class ContractHandlers extends HandlerDeployment {
     }
 
     @ApplicationScoped
+    @QueueHandler(queue = "handler-regular-runs-ordered", mode = Mode.REGULAR, messagesPerAck = 16, startOnDeployment = false,
+        retry = @Retry(delayMillis = 20, maxDelayMillis = 3_600_000))
+    public static class RegularRunsOrdered extends Base {
+    }
+
+    @ApplicationScoped
     @QueueHandler(queue = "handler-jdbc-work", messagesPerTransaction = 16, startOnDeployment = false,
         retry = @Retry(delayMillis = 20, maxDelayMillis = 3_600_000))
     public static class JdbcWork extends Base {
