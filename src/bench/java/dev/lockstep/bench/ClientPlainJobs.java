@@ -8,10 +8,11 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.IntConsumer;
+import java.util.function.UnaryOperator;
 import java.util.logging.Logger;
 import org.jspecify.annotations.NullMarked;
 
-/** Plain jobs for the client's {@code consume}, with the defaults for acks and prefetching. */
+/** Plain jobs for the client's {@code consume}, with the defaults for acks and prefetching unless the scenario sets others. */
 @NullMarked
 class ClientPlainJobs implements PlainJobs {
     private static final String GROUP = "plain";
@@ -26,9 +27,15 @@ class ClientPlainJobs implements PlainJobs {
     private final String queue = "plain-" + UUID.randomUUID();
     private final boolean isOrdered;
     private final LockstepClient client;
+    private final UnaryOperator<Subscription> options;
 
     /** The queue is one ordered partition, or a work queue. */
     ClientPlainJobs(Bench bench, boolean isOrdered) {
+        this(bench, isOrdered, UnaryOperator.identity());
+    }
+
+    ClientPlainJobs(Bench bench, boolean isOrdered, UnaryOperator<Subscription> options) {
+        this.options = options;
         this.bench = bench;
         this.isOrdered = isOrdered;
         this.client = bench.client();
@@ -51,7 +58,7 @@ class ClientPlainJobs implements PlainJobs {
     @Override
     public AutoCloseable start(IntConsumer job) {
         Subscription subscription = Subscription.to(queue, GROUP).concurrency(isOrdered ? 1 : Jobs.AT_ONCE).backoff(RETRY, RETRY);
-        return client.consume(subscription, (message, delivery) -> {
+        return client.consume(options.apply(subscription), (message, delivery) -> {
             job.accept(message.as(Job.class).number());
             return null;
         });

@@ -23,7 +23,7 @@ final class PeerChart {
         "jobs-spring-jms", "Spring @JmsListener",
         "plain-client", "Plain, work queue",
         "plain-partition", "Plain, one partition",
-        "plain-partition-100", "Plain, one partition");
+        "plain-partition-100", "Plain, one partition, 100 per ack");
     private static final int FIRST_ROW = 92;
     private static final int ROW_HEIGHT = 28;
     private static final int BAR_START = 280;

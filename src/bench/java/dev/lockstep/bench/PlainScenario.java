@@ -16,6 +16,8 @@ record PlainScenario(String name, Side product, String against, Callable<Side> p
     static final String ARTEMIS_100 = "Artemis, 100 per ack";
     static final Side CLIENT = bench -> new ClientPlainJobs(bench, false);
     static final Side PARTITION = bench -> new ClientPlainJobs(bench, true);
+    /** A crash repeats as many jobs as with the peer that acks every 100. */
+    static final Side PARTITION_100 = bench -> new ClientPlainJobs(bench, true, subscription -> subscription.messagesPerAck(100));
     /** Only the profile {@code bench} has the peers' libraries, and compiles their classes. */
     static final Side SCHEDULER = bench -> (PlainJobs) Class.forName(Jobs.class.getPackageName() + ".SchedulerPlainJobs")
         .getDeclaredConstructor(Bench.class).newInstance(bench);
@@ -28,7 +30,7 @@ record PlainScenario(String name, Side product, String against, Callable<Side> p
     static List<PlainScenario> all() {
         return List.of(new PlainScenario("plain-client", CLIENT, JobScenario.SCHEDULER, () -> SCHEDULER),
             new PlainScenario("plain-partition", PARTITION, ARTEMIS, () -> artemis(1)),
-            new PlainScenario("plain-partition-100", PARTITION, ARTEMIS_100, () -> artemis(100)));
+            new PlainScenario("plain-partition-100", PARTITION_100, ARTEMIS_100, () -> artemis(100)));
     }
 
     private static Side artemis(int messagesPerAck) throws ReflectiveOperationException {
