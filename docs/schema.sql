@@ -38,6 +38,7 @@ create table lockstep.buffered_message (
 CREATE INDEX buffered_message_bundle ON lockstep.buffered_message USING btree (lockstep.bundle_of(headers) COLLATE "C") WHERE (strpos(headers, '"lockstep-bundle"'::text) > 0);
 CREATE INDEX buffered_message_partition ON lockstep.buffered_message USING btree (tenant, queue_name, partition_name, id);
 CREATE INDEX buffered_message_tenant ON lockstep.buffered_message USING btree (((tenant)::text), id);
+CREATE TRIGGER buffered_message_stays_encrypted BEFORE INSERT ON lockstep.buffered_message FOR EACH ROW WHEN (NOT new.encrypted AND new.buffered_at >= transaction_timestamp()) EXECUTE FUNCTION lockstep.refuse_plain_payload();
 
 create table lockstep.consumer_group (
     queue_id bigint not null,
@@ -198,6 +199,14 @@ create table lockstep.dropped_partition (
     partition_id bigint not null,
     PRIMARY KEY (partition_id)
 );
+
+create table lockstep.encrypted_queue (
+    tenant uuid not null,
+    name text collate "C" not null,
+    inherited_at timestamp with time zone,
+    PRIMARY KEY (tenant, name)
+);
+CREATE TRIGGER encrypted_queue_is_merged BEFORE INSERT ON lockstep.encrypted_queue FOR EACH ROW WHEN (pg_trigger_depth() = 0) EXECUTE FUNCTION lockstep.merge_encrypted_queue();
 
 create table lockstep.failed_attempt (
     partition_id bigint not null,
@@ -507,6 +516,8 @@ create table lockstep.queue (
 );
 CREATE INDEX queue_bounded ON lockstep.queue USING btree (tenant) WHERE (max_backlog > 0);
 CREATE INDEX queue_temporary ON lockstep.queue USING btree (id) WHERE (name ~ '^(topic[.])?temporary[.]lockstep[.][0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$'::text);
+CREATE TRIGGER queue_inherits_encryption AFTER INSERT ON lockstep.queue FOR EACH ROW EXECUTE FUNCTION lockstep.inherit_encryption();
+CREATE TRIGGER queue_records_encryption BEFORE UPDATE ON lockstep.queue FOR EACH ROW WHEN (old.encryption_enabled <> new.encryption_enabled) EXECUTE FUNCTION lockstep.record_encryption();
 
 create table lockstep.queue_sample (
     queue_id bigint not null,
@@ -675,6 +686,7 @@ CREATE INDEX timer_bundle ON lockstep.timer USING btree (lockstep.bundle_of(head
 CREATE INDEX timer_due ON lockstep.timer USING btree (due_at);
 CREATE INDEX timer_due_of_tenant ON lockstep.timer USING btree (((tenant)::text), due_at);
 CREATE INDEX timer_waiting ON lockstep.timer USING btree (((message_id)::text) COLLATE "C") WHERE (waits_for IS NOT NULL);
+CREATE TRIGGER timer_stays_encrypted BEFORE INSERT ON lockstep.timer FOR EACH ROW WHEN (NOT new.encrypted AND new.updated_at >= transaction_timestamp()) EXECUTE FUNCTION lockstep.refuse_plain_payload();
 
 create table lockstep.trace (
     id uuid not null,
@@ -1342,6 +1354,23 @@ begin
     end if;
 end $function$;
 
+CREATE OR REPLACE FUNCTION lockstep.inherit_encryption()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET enable_seqscan TO 'off'
+AS $function$
+begin
+    if new.encryption_enabled then
+        insert into "lockstep".encrypted_queue (tenant, name) values (new.tenant, new.name) on conflict do nothing;
+        return null;
+    end if;
+    update "lockstep".encrypted_queue e set inherited_at = transaction_timestamp() where e.tenant = new.tenant and e.name = new.name;
+    if found then
+        update "lockstep".queue q set encryption_enabled = true where q.id = new.id;
+    end if;
+    return null;
+end $function$;
+
 CREATE OR REPLACE FUNCTION lockstep.is_held_by(holder xid)
  RETURNS boolean
  LANGUAGE plpgsql
@@ -1443,6 +1472,15 @@ begin
         where n.total <= max_bytes;
     end if;
     return array[fitting, bytes];
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.merge_encrypted_queue()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+begin
+    insert into "lockstep".encrypted_queue (tenant, name, inherited_at) values (new.tenant, new.name, new.inherited_at) on conflict do nothing;
+    return null;
 end $function$;
 
 CREATE OR REPLACE FUNCTION lockstep.missing_indexes(OUT name text, OUT of_table regclass, OUT definition text)
@@ -1681,6 +1719,22 @@ begin
     return found;
 end $function$;
 
+CREATE OR REPLACE FUNCTION lockstep.record_encryption()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET enable_seqscan TO 'off'
+AS $function$
+begin
+    if new.encryption_enabled then
+        insert into "lockstep".encrypted_queue (tenant, name) values (new.tenant, new.name) on conflict do nothing;
+    else
+        delete from "lockstep".encrypted_queue e
+        where e.tenant = new.tenant and e.name = new.name and e.inherited_at is distinct from transaction_timestamp();
+        new.encryption_enabled := exists (select from "lockstep".encrypted_queue e where e.tenant = new.tenant and e.name = new.name);
+    end if;
+    return new;
+end $function$;
+
 CREATE OR REPLACE FUNCTION lockstep.refresh_rights()
  RETURNS text[]
  LANGUAGE plpgsql
@@ -1733,6 +1787,21 @@ AS $function$
 begin
     raise exception 'the lease is lost or has expired, or the message is settled' using errcode = 'LK002',
         detail = format('It is the message at the offset %s of the partition %s.', in_offset, in_partition);
+end $function$;
+
+CREATE OR REPLACE FUNCTION lockstep.refuse_plain_payload()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET enable_seqscan TO 'off'
+AS $function$
+begin
+    if exists (select from "lockstep".encrypted_queue e where e.tenant = new.tenant and e.name = new.queue_name) then
+        if not exists (select from "lockstep".queue q where q.tenant = new.tenant and q.name = new.queue_name) then
+            raise exception 'the deleted queue % was encrypted, and this payload is not', quote_literal(new.queue_name)
+                using errcode = '40001', hint = 'Create the queue, or upgrade this node.';
+        end if;
+    end if;
+    return new;
 end $function$;
 
 CREATE OR REPLACE FUNCTION lockstep.refuse_unsettled_claim()

@@ -17,11 +17,13 @@ import java.util.UUID;
 /** Finds and deletes what a tenant owns. Rows are locked in the order that all writers of their table share. */
 @ApplicationScoped
 public class TenantRepository extends PipelineRepository {
-    // also queues that buffered messages will create
+    // also queues that buffered messages will create, and deleted ones that were encrypted
     private static final String QUEUES = """
         select name from lockstep.queue where tenant = ? and name > ?
         union
         select queue_name from lockstep.buffered_message where tenant = ? and queue_name > ?
+        union
+        select name from lockstep.encrypted_queue where tenant = ? and name > ?
         order by name limit ?""";
 
     /** What a tenant owns besides its queues, in the order in which a purge deletes it: a schedule or timer creates its queue again. */
@@ -47,7 +49,7 @@ public class TenantRepository extends PipelineRepository {
 
     /** Names of the tenant's queues that come after a name, in order. */
     List<String> queues(UUID tenant, String after, int limit) {
-        return select(QUEUES, row -> row.getString("name"), tenant, after, tenant, after, limit).list();
+        return select(QUEUES, row -> row.getString("name"), tenant, after, tenant, after, tenant, after, limit).list();
     }
 
     /** Deletes at most so many rows; returns how many. */

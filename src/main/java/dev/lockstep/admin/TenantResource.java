@@ -128,7 +128,7 @@ public class TenantResource {
             String after = last;
             names = transactions.call(() -> tenants.queues(tenant, after, QUEUES_AT_ONCE));
             for (String name : names) {
-                deleted += transactions.callLong(() -> queues.delete(tenant, name)) ? 1 : 0;
+                deleted += transactions.callLong(() -> queues.deleteAndEndEncryption(tenant, name)) ? 1 : 0;
                 last = name;
             }
         } while (!names.isEmpty());

@@ -17,6 +17,7 @@ import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.input.Booleans;
 import dev.lockstep.platform.input.Destructive;
 import dev.lockstep.platform.rest.Page;
 import dev.lockstep.platform.rest.Parameters;
@@ -161,9 +162,12 @@ public class QueueResource {
     @Path("{queue}")
     @RequiredLevel(AccessLevel.ADMIN)
     @QueueFrom(Source.PATH)
-    public Deletion delete(@Encoded @PathParam("queue") String queue) {
+    public Deletion delete(@Encoded @PathParam("queue") String queue, @QueryParam("decrypt") String decrypt) {
         String name = Names.ofSegment(queue);
-        return Deletion.of(name, transactions.callLong(() -> deletions.delete(caller.get().tenant(), name)));
+        boolean endsEncryption = Booleans.read("decrypt", decrypt, false);
+        UUID tenant = caller.get().tenant();
+        return Deletion.of(name,
+            transactions.callLong(() -> endsEncryption ? deletions.deleteAndEndEncryption(tenant, name) : deletions.delete(tenant, name)));
     }
 
     /** How many messages a purge has removed, settled ones too. */

@@ -27,7 +27,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -88,6 +90,8 @@ public final class HandlerQueue {
     private final Factory node;
     private final PopTarget target;
     private final PopRequest request;
+    private volatile Consumer<UUID> onNewQueue = _ -> { };
+    private volatile @Nullable UUID knownQueueId;
     private volatile boolean mayHaveLostFilter;
     private volatile boolean hasLimits;
     private volatile boolean isWorkQueue;
@@ -109,6 +113,11 @@ public final class HandlerQueue {
         return new HandlerQueue(node, target, request.ofJms());
     }
 
+    /** Sets what gets the queue's id before the first message, and again when it changes. If that throws, no message is taken yet. */
+    public void onNewQueue(Consumer<UUID> action) {
+        onNewQueue = action;
+    }
+
     String name() {
         return Objects.requireNonNull(target.queue());
     }
@@ -119,7 +128,12 @@ public final class HandlerQueue {
 
     /** Creates the queue and registers the group if they are missing. Throws if the group has another filter. */
     public void open() {
-        node.indexes.prepare(index(), request);
+        ReadinessIndex index = index();
+        node.indexes.prepare(index, request);
+        index.refill().queueId().filter(id -> !id.equals(knownQueueId)).ifPresent(id -> {
+            onNewQueue.accept(id);
+            knownQueueId = id;
+        });
         if (mayHaveLostFilter) {
             node.groups.requireNoFilter(Caller.ANONYMOUS, name(), request.group());
             mayHaveLostFilter = false;
@@ -191,10 +205,7 @@ public final class HandlerQueue {
     }
 
     private List<HeldMessage> pop(PopRequest sized) {
-        // a pop with a filter creates no queue, and one without accepts any
-        if (request.where() != null || mayHaveLostFilter) {
-            open();
-        }
+        open();
         return lease(sized, false, one -> node.pops.attempt(Caller.ANONYMOUS, target, one)).messages();
     }
 

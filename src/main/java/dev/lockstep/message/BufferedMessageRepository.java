@@ -8,6 +8,7 @@ import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.security.PayloadCipher;
+import dev.lockstep.queue.EncryptedQueueRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
@@ -23,9 +24,6 @@ import java.util.UUID;
  */
 @ApplicationScoped
 public class BufferedMessageRepository extends PipelineRepository {
-    private static final String ENCRYPTING_QUEUES = """
-        select q.name from lockstep.queue q where q.tenant = ? and q.name = any (?) and q.encryption_enabled""";
-
     /** The ids, which are the order, are assigned in the order of the arrays. */
     private static final String ADD = """
         insert into lockstep.buffered_message (tenant, queue_name, partition_name, message_id, transaction_id, payload, encrypted,
@@ -92,8 +90,7 @@ public class BufferedMessageRepository extends PipelineRepository {
 
     /** Which of these queues encrypt payloads. */
     public Set<String> encryptingQueues(UUID tenant, List<String> queues) {
-        Rows<String> encrypting = select(ENCRYPTING_QUEUES, row -> row.getString("name"), tenant, SqlArray.texts(queues));
-        return Set.copyOf(encrypting.list());
+        return Set.copyOf(runAlone(pipeline -> EncryptedQueueRepository.among(pipeline, tenant, queues)).list());
     }
 
     /** Adds the statement that buffers messages of a tenant, in their order. They have ids. */

@@ -25,6 +25,8 @@ import dev.lockstep.platform.security.Right;
 import dev.lockstep.platform.trace.MessagingCall;
 import dev.lockstep.platform.trace.SpanLinks;
 import dev.lockstep.pop.WaitingPopFilter.WaitingGet;
+import dev.lockstep.queue.QueueHeader;
+import dev.lockstep.ready.ReadinessIndexes;
 import dev.lockstep.ready.WaitingPop;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ContextService;
@@ -82,6 +84,8 @@ public class PopResource {
     private PopGroups groups;
     @Inject
     private WaitingPops waiting;
+    @Inject
+    private ReadinessIndexes indexes;
     @Inject
     private CurrentCaller caller;
     @Inject
@@ -183,7 +187,7 @@ public class PopResource {
             }
             Delivery delivery = pops.attempt(caller.get(), target, request);
             SpanLinks.ofThisCall().describe(() -> MessagingCall.receiving(target.queue(), request.group(), delivery.messages().size()));
-            return response(target, request, pops.received(request, delivery, ClientConnection.of(CurrentRequest.http())),
+            return response(caller.get(), target, request, pops.received(request, delivery, ClientConnection.of(CurrentRequest.http())),
                 groups.marks(caller.get(), target, delivery.decision()));
         } catch (Refusal e) {
             return queueNotFound(e);
@@ -201,7 +205,7 @@ public class PopResource {
     private Response inMaintenance(PopTarget target, PopRequest request) {
         pops.admit(caller.get(), target, request);
         Delivery nothing = Delivery.nothing(request);
-        return response(target, request, nothing, groups.marks(caller.get(), target, nothing.decision()).inMaintenance());
+        return response(caller.get(), target, request, nothing, groups.marks(caller.get(), target, nothing.decision()).inMaintenance());
     }
 
     private void await(PopTarget target, PopRequest request, AsyncResponse response) {
@@ -235,7 +239,7 @@ public class PopResource {
         SpanLinks links = SpanLinks.ofThisCall();
         Delivery delivery = pops.attempt(by, target, request);
         PopMarks marks = groups.marks(by, target, delivery.decision());
-        Consumer<Delivery> answer = found -> answer(target, request, response, connection, links, found,
+        Consumer<Delivery> answer = found -> answer(by, target, request, response, connection, links, found,
             found.isEmpty() ? marks : PopMarks.of(found.decision()));
         LockWait.keepThread();
         if (!delivery.isEmpty()) {
@@ -269,15 +273,15 @@ public class PopResource {
     }
 
     /** Answers a waiting pop, from any thread. A delivery that comes after the timeout, or after the client has left, is released. */
-    private void answer(PopTarget target, PopRequest request, AsyncResponse response, ClientConnection connection, SpanLinks links,
-                        Delivery delivery, PopMarks marks) {
+    private void answer(Caller by, PopTarget target, PopRequest request, AsyncResponse response, ClientConnection connection,
+                        SpanLinks links, Delivery delivery, PopMarks marks) {
         boolean sent = false;
         try {
             boolean present = delivery.isEmpty() ? connection.endWatch() : connection.endWatchBeforeOk();
             Delivery received = present ? delivery : Delivery.nothing(request);
             received.link(links);
             links.describe(() -> MessagingCall.receiving(target.queue(), request.group(), received.messages().size()));
-            sent = response.resume(response(target, request, received, marks)) && present;
+            sent = response.resume(response(by, target, request, received, marks)) && present;
         } finally {
             if (!delivery.isEmpty() && !sent) {
                 pops.release(request, delivery);
@@ -286,9 +290,14 @@ public class PopResource {
     }
 
     /** An empty delivery is 204, unless the client looks for a mark. */
-    private Response response(PopTarget target, PopRequest request, Delivery delivery, PopMarks marks) {
+    private Response response(Caller by, PopTarget target, PopRequest request, Delivery delivery, PopMarks marks) {
         boolean hasBody = !delivery.isEmpty() || marks.needBody();
-        return hasBody ? Response.ok(PopResponse.of(target, request, delivery, marks, pops), MediaType.APPLICATION_JSON_TYPE).build()
-            : Response.noContent().build();
+        Response.ResponseBuilder response = hasBody
+            ? Response.ok(PopResponse.of(target, request, delivery, marks, pops), MediaType.APPLICATION_JSON_TYPE) : Response.noContent();
+        if (!target.isPinned() && !target.isDiscovery()) {
+            indexes.of(by.tenant(), target, request.group()).refill().queueId()
+                .ifPresent(id -> response.header(QueueHeader.NAME, QueueHeader.value(by.tenant(), id)));
+        }
+        return response.build();
     }
 }

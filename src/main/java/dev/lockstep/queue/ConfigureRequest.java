@@ -126,6 +126,11 @@ public record ConfigureRequest(String queue, boolean replace, Map<String, Object
         return Boolean.FALSE.equals(options.getOrDefault(ENCRYPTION, !replace));
     }
 
+    /** What a queue that the request creates begins with. It keeps the encryption of a deleted one, unless the request may end that. */
+    QueueOptions optionsOfNewQueue(QueueOptions defaults, boolean wasEncrypted) {
+        return defaults.with(Map.of(ENCRYPTION, wasEncrypted && !mayDecrypt));
+    }
+
     /** The options after the request, given those before it. Queen's clients ask for plain text by default, so that ends no encryption. */
     QueueOptions optionsAfter(QueueOptions before, QueueOptions defaults) {
         QueueOptions asked = (replace ? defaults : before).with(options);

@@ -20,6 +20,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -49,8 +50,8 @@ public class ConfigureResource {
      * @param partitionId always null: pushes create the partitions
      * @param encryptionActive false if the queue asks for encryption and the server has no key, otherwise absent (section K.19)
      */
-    public record Response(boolean configured, UUID queueId, String partitionId, String queue, String namespace, String task,
-                           String storage, QueueOptions options, @JsonInclude(JsonInclude.Include.NON_NULL) Boolean encryptionActive) {
+    public record Configured(boolean configured, UUID queueId, String partitionId, String queue, String namespace, String task,
+                             String storage, QueueOptions options, @JsonInclude(JsonInclude.Include.NON_NULL) Boolean encryptionActive) {
     }
 
     @POST
@@ -74,7 +75,8 @@ public class ConfigureResource {
         if (queue.options().encryptionEnabled()) {
             OptionWarnings.ofKeptEncryption(request.asksForPlainText(), request.mayDecrypt());
         }
-        return new Response(true, queue.publicId(), null, queue.name(), queue.namespace(), queue.task(), STORAGE, queue.options(),
-            lacksKey ? Boolean.FALSE : null);
+        return Response.ok(new Configured(true, queue.publicId(), null, queue.name(), queue.namespace(), queue.task(), STORAGE,
+                queue.options(), lacksKey ? Boolean.FALSE : null), MediaType.APPLICATION_JSON_TYPE)
+            .header(QueueHeader.NAME, QueueHeader.value(queue.tenant(), queue.publicId())).build();
     }
 }

@@ -96,12 +96,6 @@ public class QueueRepository extends PipelineRepository {
         return ordered(tenant, name).orElseGet(() -> defaults.configured().ordered());
     }
 
-    /** Whether the queue exists, and has {@code encryptionEnabled}. */
-    public boolean isEncrypted(UUID tenant, String name) {
-        return entities.createQuery("select q.options.encryptionEnabled from Queue q where q.tenant = :tenant and q.name = :name", Boolean.class)
-            .setParameter("tenant", tenant).setParameter("name", name).getResultList().contains(true);
-    }
-
     private Optional<Boolean> ordered(UUID tenant, String name) {
         return entities.createQuery("select q.options.ordered from Queue q where q.tenant = :tenant and q.name = :name", Boolean.class)
             .setParameter("tenant", tenant).setParameter("name", name).getResultList().stream().findFirst();

@@ -276,14 +276,18 @@ public final class ReadinessIndex {
         waiting.remove(pop);
     }
 
-    /** The pops to serve now, the longest waiting first: one for each ready partition that no other woken pop is about to take. */
+    /**
+     * The pops to serve now, the longest waiting first: one for each ready partition that no other woken pop is about to take. If the queue
+     * is a new one, all are woken, so that their consumers can declare it again.
+     */
     public synchronized List<WaitingPop> wake() {
         if (waiting.isEmpty()) {
             return List.of();
         }
         addDue();
         List<WaitingPop> all = new ArrayList<>();
-        while (woken < partitions.ready() && !waiting.isEmpty()) {
+        boolean wakesAll = refill.takeNewQueue();
+        while ((wakesAll || woken < partitions.ready()) && !waiting.isEmpty()) {
             all.add(waiting.poll());
             woken++;
         }

@@ -25,7 +25,8 @@ import java.util.UUID;
 @ApplicationScoped
 public class ReadinessRepository extends PipelineRepository {
     /** @param registered whether the group is registered on the queue, or does not need to be */
-    record Queue(long id, String name, long priority, boolean registered, Instant listedAt, boolean conflation, boolean filtered) {
+    record Queue(long id, UUID publicId, String name, long priority, boolean registered, Instant listedAt, boolean conflation,
+                 boolean filtered) {
     }
 
     /**
@@ -77,7 +78,7 @@ public class ReadinessRepository extends PipelineRepository {
     }
 
     private static final String QUEUES = """
-        select q.id, q.name, q.priority, ? or g.queue_id is not null or ? and %s as registered, clock_timestamp() as now,
+        select q.id, q.public_id, q.name, q.priority, ? or g.queue_id is not null or ? and %s as registered, clock_timestamp() as now,
           g.conflation, g.message_filter is not null as filtered
         from lockstep.queue q
         left join lateral (select * from lockstep.consumer_group where queue_id = q.id and name = ? offset 0) g on true
@@ -153,8 +154,8 @@ public class ReadinessRepository extends PipelineRepository {
     }
 
     private static Queue queue(ResultSet row) throws SQLException {
-        return new Queue(row.getLong("id"), row.getString("name"), row.getLong("priority"), row.getBoolean("registered"),
-            Columns.instant(row, "now"), row.getBoolean("conflation"), row.getBoolean("filtered"));
+        return new Queue(row.getLong("id"), Columns.uuid(row, "public_id"), row.getString("name"), row.getLong("priority"),
+            row.getBoolean("registered"), Columns.instant(row, "now"), row.getBoolean("conflation"), row.getBoolean("filtered"));
     }
 
     /** Reads at most so many partitions of each section. Returns a page for each, null if the queue is gone. */

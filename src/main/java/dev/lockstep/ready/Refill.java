@@ -13,7 +13,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -49,6 +51,9 @@ public final class Refill {
     private final Set<Long> otherQueues = new HashSet<>();
     /** What the pass has still to read of each queue. */
     private final Map<Long, Section> unread = new LinkedHashMap<>();
+    /** The public id of the queue as it was last listed. Null before that, and for a discovery. */
+    private volatile UUID queueId;
+    private boolean hasNewQueue;
     private boolean listed;
     private boolean registered;
     private int changes;
@@ -80,6 +85,18 @@ public final class Refill {
     synchronized Long priority(long queueId) {
         Queue queue = queues.get(queueId);
         return queue == null ? null : queue.priority();
+    }
+
+    /** The public id of the target's queue as it was last listed, even if it has been deleted since. Empty for a discovery. */
+    public Optional<UUID> queueId() {
+        return Optional.ofNullable(queueId);
+    }
+
+    /** Returns true once after another queue has taken the place of the target's. */
+    synchronized boolean takeNewQueue() {
+        boolean had = hasNewQueue;
+        hasNewQueue = false;
+        return had;
     }
 
     /** Whether the id was listed with another name, so that it has been given out again. */
@@ -225,6 +242,10 @@ public final class Refill {
         queues.clear();
         found.forEach(queue -> queues.put(queue.id(), queue));
         otherQueues.removeAll(queues.keySet());
+        if (!target.isDiscovery() && !found.isEmpty()) {
+            hasNewQueue |= queueId != null && !queueId.equals(found.getFirst().publicId());
+            queueId = found.getFirst().publicId();
+        }
         listed = changes == changesBefore;
         registered = found.stream().allMatch(Queue::registered);
         found.stream().filter(Queue::registered).findFirst().ifPresent(queue -> registeredUntil = queue.listedAt());

@@ -6,6 +6,7 @@ import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.wake.AfterCommit;
 import dev.lockstep.platform.wake.GroupDeleted;
 import dev.lockstep.platform.wake.ReadyPartitions;
+import dev.lockstep.queue.EncryptedQueueRepository;
 import dev.lockstep.timer.WaitingTimerRepository;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -34,8 +35,17 @@ public class QueueDeletionService {
     private AfterCommit afterCommit;
     @Inject
     private WaitingTimerRepository waitingTimers;
+    @Inject
+    private EncryptedQueueRepository encrypted;
 
-    /** Whether there was such a queue. */
+    /** Like {@link #delete}, but the next queue of this name is not encrypted, even if this one is gone already. */
+    public boolean deleteAndEndEncryption(UUID tenant, String queue) {
+        boolean existed = delete(tenant, queue);
+        encrypted.forgetDeleted(tenant, queue);
+        return existed;
+    }
+
+    /** Whether there was such a queue. If it was encrypted, the next one of its name is too. */
     public boolean delete(UUID tenant, String queue) {
         Optional<QueueDeletionRepository.LockedQueue> locked = repository.lockToDelete(tenant, queue);
         locked.ifPresent(found -> {

@@ -71,6 +71,11 @@ public class ScheduleRepository extends PipelineRepository {
         where a.attempts > 0 or %s
         limit 200""".formatted(IS_UNSETTLED);
 
+    private static final String NOT_EMPTY = """
+        select name, declared_by from lockstep.schedule
+        where tenant = ? and queue_name = ? and payload !~ '^[[:space:]]*([{][[:space:]]*[}]|null)[[:space:]]*$'
+        order by name""";
+
     /** Parameters are a tenant and the most rows to delete. */
     public static final String PURGE_SCHEDULES = """
         delete from lockstep.schedule s
@@ -88,6 +93,15 @@ public class ScheduleRepository extends PipelineRepository {
             Duration left = Duration.between(now, dueAt);
             return left.compareTo(most) > 0 ? most : left;
         }
+    }
+
+    /** @param declaredBy the deployment whose code declares the schedule, or null */
+    record Named(String name, String declaredBy) {
+    }
+
+    /** The schedules of a queue whose payload is neither an empty object nor null. */
+    List<Named> withPayload(UUID tenant, String queue) {
+        return select(NOT_EMPTY, row -> new Named(row.getString("name"), row.getString("declared_by")), tenant, queue).list();
     }
 
     /** The schedules that are due first, without those of tenants that have left this cell. Does not lock them. */

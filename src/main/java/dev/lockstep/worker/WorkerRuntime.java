@@ -155,14 +155,17 @@ public class WorkerRuntime extends HandlerHost {
             HandlerPlan plan = HandlerPlan.of(handler.type(), handler.options(), handler.handler() instanceof ListAdapter);
             HandlerQueue queue = queues.of(plan.queue(), plan.group(), plan.fromStart(), plan.batch(), plan.leaseSeconds(), plan.where());
             Object code = handler.handler() instanceof Selecting selecting ? selecting.handler() : handler.handler();
-            return new Worker(handler, plan, code instanceof JmsQueues.Bean ? queue.ofJms() : queue, services);
+            HandlerQueue read = code instanceof JmsQueues.Bean ? queue.ofJms() : queue;
+            read.onNewQueue(id -> declared.follow(plan.queue(), id));
+            return new Worker(handler, plan, read, services);
         }).toList();
         List<ScheduleDefinition> schedules = handlers.stream().filter(handler -> handler.schedule() != null).map(HandlerPlan::schedule).toList();
         List<Worker> starting = workers.stream().filter(worker -> worker.plan().startsOnDeployment()).toList();
-        declared.declare(queuesOf(deployment));
+        List<DeclaredQueues.Declared> declarations = declared.declare(nameOf(deployment), queuesOf(deployment), schedules);
         ApplicationStart start = ApplicationStart.of(classLoaderOf(deployment));
         markStarted(starting, () -> {
             deployed.put(deployment, workers);
+            declared.keep(deployment, declarations);
             waiting.put(deployment, new Waiting(start, schedules));
         });
         handlers.forEach(HandlerWarnings::checkNames);
@@ -266,6 +269,7 @@ public class WorkerRuntime extends HandlerHost {
         boolean wasAdmitted;
         synchronized (this) {
             workers = deployed.remove(deployment);
+            Cell.first().run(() -> declared.forget(deployment));
             wasAdmitted = waiting.remove(deployment) == null;
         }
         if (workers != null) {

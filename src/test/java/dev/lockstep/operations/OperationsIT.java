@@ -5,7 +5,7 @@ import org.junit.jupiter.api.BeforeAll;
 
 /** Operations on a server with a key whose cleanups run several times a second. */
 class OperationsIT implements EncryptionAtRest, EncryptedDeadLetters, MaintenanceModes, Pauses, MessageRetention, RetentionBatches,
-        MemoryBudget, PurgesAndArchive, PayloadsWithoutKey {
+        MemoryBudget, PurgesAndArchive, PayloadsWithoutKey, LastingEncryption {
     private static ServerProcess server;
 
     @BeforeAll

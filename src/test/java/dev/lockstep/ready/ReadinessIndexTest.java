@@ -38,10 +38,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class ReadinessIndexTest {
+    private static final UUID ID = UUID.randomUUID();
     private static final long QUEUE = 1;
     private static final Duration NOW_READY = Duration.ZERO;
     private static final Duration SOON = Duration.ofMillis(5);
@@ -51,7 +53,7 @@ class ReadinessIndexTest {
     private ReadinessIndex index = index(PopTarget.queue("q"));
 
     private static ReadinessIndex index(PopTarget target) {
-        return listed(new ReadinessIndex(TENANT, target, G, NOTHING_PAUSED), new Queue(QUEUE, "q", 0, true, NOW, false, false));
+        return listed(new ReadinessIndex(TENANT, target, G, NOTHING_PAUSED), new Queue(QUEUE, ID, "q", 0, true, NOW, false, false));
     }
 
     private static ReadinessIndex listed(ReadinessIndex index, Queue... queues) {
@@ -113,7 +115,7 @@ class ReadinessIndexTest {
     void forgetsADeletedQueueButNotANewOneOfItsName() {
         fillWithEachState();
         index.add(event(QUEUE + 1, null, 5L));
-        listed(index, new Queue(QUEUE + 1, "q", 0, true, NOW, false, false));
+        listed(index, new Queue(QUEUE + 1, ID, "q", 0, true, NOW, false, false));
         assertEquals(List.of(1L), knownAfter(60));
         assertEquals(List.of(5L), takeAll());
     }
@@ -150,7 +152,7 @@ class ReadinessIndexTest {
         Set<Long> paused = new HashSet<>(Set.of(2L));
         index = listed(new ReadinessIndex(TENANT, PopTarget.queue("q"), G,
             (queueId, partitionId, group) -> queueId == QUEUE && group.equals(G) && paused.contains(partitionId)),
-            new Queue(QUEUE, "q", 0, true, NOW, false, false));
+            new Queue(QUEUE, ID, "q", 0, true, NOW, false, false));
 
         index.add(event(QUEUE, null, 1L, 2L));
         index.add(QUEUE, page(new Found(2, NOW_READY, null, false, false, 0)));
@@ -172,7 +174,7 @@ class ReadinessIndexTest {
     void pausesAPartitionThatAWorkerHoldsOnceItIsReleased() {
         Set<Long> paused = new HashSet<>();
         index = listed(new ReadinessIndex(TENANT, PopTarget.queue("q"), G, (queueId, partitionId, group) -> paused.contains(partitionId)),
-            new Queue(QUEUE, "q", 0, true, NOW, false, false));
+            new Queue(QUEUE, ID, "q", 0, true, NOW, false, false));
         index.add(event(QUEUE, null, 1L));
         assertEquals(Optional.of(1L), index.hold());
 
@@ -316,7 +318,7 @@ class ReadinessIndexTest {
     void aPauseCoversWhatALimitHoldsBack() {
         Set<Long> paused = new HashSet<>();
         index = listed(new ReadinessIndex(TENANT, PopTarget.queue("q"), G, (queueId, partitionId, group) -> paused.contains(partitionId)),
-            new Queue(QUEUE, "q", 0, true, NOW, false, false));
+            new Queue(QUEUE, ID, "q", 0, true, NOW, false, false));
         reachTheLimit("queue", false);
         paused.add(2L);
         index.reconsider();
@@ -381,8 +383,8 @@ class ReadinessIndexTest {
 
     @Test
     void takesQueuesOfHigherPriorityFirstAndTurnsAmongEquals() {
-        index = listed(new ReadinessIndex(TENANT, PopTarget.discovery("ns", ""), G, NOTHING_PAUSED), new Queue(1, "a", 0, true, NOW, false, false),
-            new Queue(2, "b", 5, true, NOW, false, false), new Queue(3, "c", 5, true, NOW, false, false));
+        index = listed(new ReadinessIndex(TENANT, PopTarget.discovery("ns", ""), G, NOTHING_PAUSED), new Queue(1, ID, "a", 0, true, NOW, false, false),
+            new Queue(2, ID, "b", 5, true, NOW, false, false), new Queue(3, ID, "c", 5, true, NOW, false, false));
         serve(20);
         index.add(event(1, null, 10L));
         index.add(event(2, null, 20L));
@@ -470,7 +472,7 @@ class ReadinessIndexTest {
 
     @Test
     void dropsWhatWasServedLastIfThereIsTooMuch() {
-        index = listed(new ReadinessIndex(TENANT, PopTarget.queue("q"), G, NOTHING_PAUSED, 8), new Queue(QUEUE, "q", 0, true, NOW, false, false));
+        index = listed(new ReadinessIndex(TENANT, PopTarget.queue("q"), G, NOTHING_PAUSED, 8), new Queue(QUEUE, ID, "q", 0, true, NOW, false, false));
         for (int pass = 0; pass < 2; pass++) {
             index.refill().begin();
             index.refill().next(1).forEach(section -> index.refill().read(section, page()));
@@ -487,7 +489,7 @@ class ReadinessIndexTest {
 
     @Test
     void dropsWhatIsReadyLaterBeforeWhatIsReadyNow() {
-        index = listed(new ReadinessIndex(TENANT, PopTarget.queue("q"), G, NOTHING_PAUSED, 8), new Queue(QUEUE, "q", 0, true, NOW, false, false));
+        index = listed(new ReadinessIndex(TENANT, PopTarget.queue("q"), G, NOTHING_PAUSED, 8), new Queue(QUEUE, ID, "q", 0, true, NOW, false, false));
         ready(100, 101);
         LongStream.range(0, 40).forEach(id -> index.addLater(id, LONG));
         ready(102, 103);
@@ -525,7 +527,7 @@ class ReadinessIndexTest {
         index = index(PopTarget.discovery("ns", ""));
         assertFalse(index.add(event(QUEUE + 1, null, 6L)));
         assertTrue(index.refill().isNeeded(false));
-        listed(index, new Queue(QUEUE, "q", 0, true, NOW, false, false));
+        listed(index, new Queue(QUEUE, ID, "q", 0, true, NOW, false, false));
         index.add(event(QUEUE + 1, null, 7L));
         assertFalse(index.refill().isNeeded(false), "the queue is of another namespace");
         assertEquals(List.of(), takeAll());
@@ -630,6 +632,21 @@ class ReadinessIndexTest {
         assertEquals(List.of(), index.wake());
         ready(3);
         assertEquals(pops.subList(2, 3), index.wake());
+    }
+
+    @Test
+    void wakesAllPopsOnceIfTheQueueIsANewOne() {
+        List<WaitingPop> pops = List.of(waitingPop(), waitingPop());
+        pops.forEach(index::await);
+        listed(index, new Queue(QUEUE, ID, "q", 0, true, NOW, false, false));
+        assertEquals(List.of(), index.wake());
+
+        listed(index, new Queue(QUEUE + 1, UUID.randomUUID(), "q", 0, true, NOW, false, false));
+        assertEquals(pops, index.wake());
+
+        pops.forEach(_ -> index.arrive());
+        pops.forEach(index::await);
+        assertEquals(List.of(), index.wake());
     }
 
     @Test

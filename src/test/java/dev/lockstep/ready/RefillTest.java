@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
@@ -26,8 +27,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RefillTest {
-    private static final Queue A = new Queue(1, "a", 3, true, NOW, false, false);
-    private static final Queue B = new Queue(2, "b", 0, true, NOW, false, false);
+    private static final UUID ID = UUID.randomUUID();
+    private static final Queue A = new Queue(1, ID, "a", 3, true, NOW, false, false);
+    private static final Queue B = new Queue(2, ID, "b", 0, true, NOW, false, false);
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
     private static final long HOUR = Duration.ofHours(1).toNanos();
 

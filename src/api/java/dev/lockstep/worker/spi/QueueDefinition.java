@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Declares a queue, on any bean of a deployment. Before its handlers start, the queue is created if it is missing, and gets these options.
  * Its other options stay as they are. An unknown option or an invalid value fails the deployment. So does
- * {@code encryptionEnabled=false} for a queue that is encrypted.
+ * {@code encryptionEnabled=false} for a queue that is encrypted. If the queue is deleted, its running consumers declare it again.
  * <pre>
  * &#64;QueueDefinition(name = "thumbnails", options = {"ordered=false", "retryLimit=10"})
  * </pre>

@@ -39,6 +39,12 @@ class BackupIT {
         insert into lockstep.consumer_group (queue_id, name, mode, start_at) select id, 'g', 'all', now() from lockstep.queue;
         insert into lockstep.kv values (gen_random_uuid(), 'n', 'k', '1', nextval('lockstep.kv_version'), null, now(), now());
         update lockstep.system_switch set is_on = true where name = 'pop_maintenance';
+        update lockstep.queue set encryption_enabled = true where name = 'q1';
+        insert into lockstep.encrypted_queue (tenant, name) select tenant, 'deleted' from lockstep.queue where name = 'q1';
+        insert into lockstep.timer (tenant, queue_name, timer_key, partition_name, deliver_at, due_at, transaction_id, message_id, payload,
+            created_at, updated_at)
+            select tenant, 'deleted', 'k', 'p', now(), now(), 't', gen_random_uuid(), '1', 'yesterday', 'yesterday'
+            from lockstep.queue where name = 'q1';
         create role shop;
         select lockstep.revoke_queue('consume', '*', 'public'), lockstep.grant_queue('consume', 'q*', 'shop')""";
 
