@@ -101,6 +101,16 @@ final class Calls {
         return http.hasSucceeded();
     }
 
+    /** What this client, and those that share its connections, have configured. */
+    ConfiguredQueues configured() {
+        return http.configured();
+    }
+
+    /** Configures the queue again if this response to a pop shows that it is a new one. */
+    void follow(String queue, HttpResponse<String> pop) {
+        configured().follow(this, queue, pop);
+    }
+
     String server() {
         return String.join(" or ", servers);
     }

@@ -163,7 +163,10 @@ public interface RemoteLockstep extends Lockstep {
     /** Reads a page of keys with a prefix. If it is truncated, the next page begins after its last key. */
     KeyResult.Read keys(KeyOperation.GetPrefix page);
 
-    /** Creates a queue or changes the named options, and returns all options. Encryption stays on. The server's warnings are logged. */
+    /**
+     * Creates a queue or changes the named options, and returns all options. Encryption stays on. The server's warnings are logged. If the
+     * queue is deleted, this client's next pop of it sets the options again.
+     */
     Json configure(String queue, Map<String, ?> options);
 
     /** The options of a queue; empty if it does not exist. */

@@ -85,6 +85,7 @@ final class Transport {
     private final Optional<Duration> maxIdle;
     private final ScheduledThreadPoolExecutor idleTimer = new ScheduledThreadPoolExecutor(1, daemons("HttpClient-IdleTimer"));
     private Optional<Future<?>> closing = Optional.empty();
+    private final ConfiguredQueues configured = new ConfiguredQueues();
     private volatile @Nullable HttpClient current;
     private volatile boolean isWatched;
     private volatile boolean hasSucceeded;
@@ -114,6 +115,10 @@ final class Transport {
 
     private static ThreadFactory daemons(String name) {
         return Thread.ofPlatform().name(name).daemon().inheritInheritableThreadLocals(false)::unstarted;
+    }
+
+    ConfiguredQueues configured() {
+        return configured;
     }
 
     boolean hasSucceeded() {

@@ -51,7 +51,7 @@ final class Declarations implements AutoCloseable {
         // an expression may need a bean that needs the database
         beans.declared().forEach(type -> addQueues(type, attribute -> !attributes.hasExpression(attribute)));
         if (!queues.isDone() && absence() == null) {
-            sendIfAvailable(queues::declare);
+            sendIfAvailable(queues::declareBeforeSchedules);
         }
     }
 
@@ -109,8 +109,13 @@ final class Declarations implements AutoCloseable {
     }
 
     private void send() {
-        queues.declare();
+        queues.declareBeforeSchedules();
         schedules.declare();
+        if (!queues.isDone()) {
+            // deletes the schedules that have left the code
+            schedules.maintain();
+            queues.declare();
+        }
     }
 
     private void finish() {

@@ -6,6 +6,7 @@ import dev.lockstep.client.CallFailedException;
 import dev.lockstep.client.LockstepClient;
 import dev.lockstep.step.Json;
 import dev.lockstep.step.Typos;
+import java.net.HttpURLConnection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,8 @@ import org.springframework.util.Assert;
 /** Creates and configures the queues of an application. */
 @NullMarked
 final class DeclaredQueues {
+    private static final String ENCRYPTION = "encryptionEnabled";
+
     private final LockstepClient client;
     private final Map<String, Map<String, JsonNode>> queues = new TreeMap<>();
     private final Map<String, Map<String, JsonNode>> declared = new HashMap<>();
@@ -55,12 +58,30 @@ final class DeclaredQueues {
 
     /** Sends what the server does not have yet. Throws if it refuses a queue. */
     void declare() {
+        queues.forEach(this::declare);
+    }
+
+    /** The same, but leaves encryption for later if a schedule's payload prevents it. The application may be about to empty that. */
+    void declareBeforeSchedules() {
         queues.forEach((queue, options) -> {
-            if (!options.equals(declared.get(queue))) {
-                configure(queue, options);
-                declared.put(queue, Map.copyOf(options));
+            try {
+                declare(queue, options);
+            } catch (IllegalStateException e) {
+                Map<String, JsonNode> others = new TreeMap<>(options);
+                if (others.remove(ENCRYPTION) == null
+                        || !(e.getCause() instanceof CallFailedException call && call.status() == HttpURLConnection.HTTP_CONFLICT)) {
+                    throw e;
+                }
+                declare(queue, others);
             }
         });
+    }
+
+    private void declare(String queue, Map<String, JsonNode> options) {
+        if (!options.equals(declared.get(queue))) {
+            configure(queue, options);
+            declared.put(queue, Map.copyOf(options));
+        }
     }
 
     private void configure(String queue, Map<String, JsonNode> options) {
@@ -78,7 +99,7 @@ final class DeclaredQueues {
         // over HTTP these are only warnings. The server fills in a null and what an object lacks
         options.forEach((name, value) -> {
             Assert.state(stored.has(name), () -> refusal(queue, name + " is no option of a queue"));
-            Assert.state(!name.equals("encryptionEnabled") || value.asBoolean() || !stored.get(name).asBoolean(), () -> refusal(queue,
+            Assert.state(!name.equals(ENCRYPTION) || value.asBoolean() || !stored.get(name).asBoolean(), () -> refusal(queue,
                 "the queue is encrypted. Leave encryptionEnabled out, or first end encryption with POST /api/v1/configure?decrypt=true"));
             Assert.state(value.isNull() || value.isContainerNode() || value.asText().equals(stored.get(name).asText()),
                 () -> refusal(queue, name + " cannot be " + value + ", and is now " + stored.get(name)));

@@ -17,6 +17,7 @@ import dev.lockstep.step.Timer;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testkit.TestedLockstep;
 import dev.lockstep.worker.spi.Message;
+import dev.lockstep.worker.spi.QueueDefinition;
 import dev.lockstep.worker.spi.Scheduled;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -52,6 +53,10 @@ class SpringSchedulesIT extends OnSharedServer {
 
     @Scheduled(everySeconds = 1)
     static class NoListener {
+    }
+
+    @QueueDefinition(name = "${queue}", options = {"encryptionEnabled=true", "ordered=false", "retryLimit=7"})
+    static class Sealed {
     }
 
     private final String name = Broker.unique("spring");
@@ -112,6 +117,27 @@ class SpringSchedulesIT extends OnSharedServer {
                 assertEquals(List.of(name + "-report"), schedulesAfterRenewal(older));
                 newer.close();
                 assertEquals(List.of(), schedulesAfterRenewal(older));
+            }
+        } finally {
+            schedules().forEach(client::deleteSchedule);
+        }
+    }
+
+    @SpringTest(BootVersion.THREE)
+    void encryptionIsJudgedAfterTheSchedulesOfTheApplicationAndOutlivesADeletion() {
+        Supplier<String> options = () -> client.options(name).map(found -> found.tree())
+            .map(all -> all.get("encryptionEnabled") + " " + all.get("ordered") + " " + all.get("retryLimit")).orElse("");
+        try {
+            application.start(Reports.class).close();
+            application.assertRefused("plain text: " + name + "-report.", Reports.class, Sealed.class);
+            declare("-x-class-gone", name, "com.example.Gone");
+
+            try (ConfigurableApplicationContext _ = overriding("payload", "{}").start(Reports.class, Sealed.class)) {
+                assertEquals("true false 7", options.get());
+                assertEquals(List.of(name + "-report"), schedules());
+
+                Broker.ofTestServer().http().delete("/api/v1/resources/queues/" + name);
+                await().until(options::get, "true false 7"::equals);
             }
         } finally {
             schedules().forEach(client::deleteSchedule);

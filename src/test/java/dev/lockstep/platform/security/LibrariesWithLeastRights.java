@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.client.DeclaringService;
 import dev.lockstep.client.LockstepClient;
 import dev.lockstep.client.RemoteLockstep.Consuming;
 import dev.lockstep.client.Subscription;
@@ -23,6 +24,7 @@ import jakarta.jms.JMSSecurityRuntimeException;
 import jakarta.jms.Message;
 import jakarta.jms.Queue;
 import jakarta.jms.Topic;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -63,6 +65,18 @@ interface LibrariesWithLeastRights {
         try (Consuming consumer = clientOf("write-only:" + in).consume(Subscription.to(in, "g"), (message, delivery) -> new Step())) {
             awaitMissing(consumer, "consume", in);
         }
+    }
+
+    @Test
+    default void aConsumerWarnsOnceIfItMayNotDeclareItsDeletedQueueAgain() throws IOException {
+        String queue = messagingQueue();
+
+        String log = DeclaringService.run(URI.create("http://localhost:" + server().httpPort()), queue, tokenOf("consume:" + queue),
+            tokenOf("admin"));
+
+        assertEquals(1, log.lines().filter(line -> line.contains(queue + " was deleted and created again, and cannot be declared again")
+            && line.contains("read-write") && line.contains("{\"ordered\":false}")).count(), log);
+        assertTrue(log.contains("all popped"), log);
     }
 
     @Test
