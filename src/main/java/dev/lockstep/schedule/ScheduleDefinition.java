@@ -72,8 +72,9 @@ public record ScheduleDefinition(String name, Timing timing, Push message, boole
         unknown.removeAll(FIELDS);
         require(unknown.isEmpty(), "there is no field " + String.join(", ", unknown));
         String consumerGroup = text(body, "consumerGroup");
-        Timing timing = new Timing(text(body, "cron"), integer(body, "everySeconds"), zone(text(body, "timeZone")), instant(body, "from"),
-            instant(body, "until"));
+        ZoneId zone = zone(text(body, "timeZone"));
+        Timing timing = new Timing(text(body, "cron"), integer(body, "everySeconds"), zone, instant(body, "from", zone),
+            instant(body, "until", zone));
         warn(body, timing);
         Long missed = integer(body, "missed");
         require(missed == null || missed.intValue() == missed, "missed must be 0 to " + MAX_MISSED);
@@ -84,7 +85,7 @@ public record ScheduleDefinition(String name, Timing timing, Push message, boole
 
     private static void warn(JsonValue body, Timing timing) {
         if (timing.cron() == null && body.fieldOrNull("timeZone") != null) {
-            Warnings.add("timeZone has no effect on an interval; use cron for a time of the day");
+            Warnings.add("timeZone has no effect on an interval, except on a from or until without an offset; use cron for a time of the day");
         }
         if (body.fieldOrNull("consumerGroup") != null && !Boolean.FALSE.equals(flag(body, "overlap"))) {
             Warnings.add("consumerGroup has no effect unless overlap is false: every group of the queue gets the message");
@@ -121,8 +122,8 @@ public record ScheduleDefinition(String name, Timing timing, Push message, boole
         return value == null ? null : (Boolean) value.is(Kind.TRUE);
     }
 
-    private static Instant instant(JsonValue body, String field) {
+    private static Instant instant(JsonValue body, String field, ZoneId zone) {
         String text = text(body, field);
-        return text == null ? null : WireTime.inMicroseconds(WireTime.read(field, text));
+        return text == null ? null : WireTime.inMicroseconds(WireTime.read(field, text, zone));
     }
 }

@@ -37,6 +37,20 @@ class ScheduleDefinitionTest {
                  "partition":"p","payload":{"a": 1.0},"overlap":false,"consumerGroup":"g","missed":3,"paused":true}"""));
     }
 
+    /** New York has no 02:30 on March 11, and 01:30 twice on November 4. */
+    @ParameterizedTest
+    @CsvSource({"2040-03-01, 2040-03-01T05:00:00Z", "2040-07-01 09:00, 2040-07-01T13:00:00Z", "2040-03-11T02:30, 2040-03-11T07:00:00Z",
+        "2040-11-04T01:30, 2040-11-04T05:30:00Z", "2040-03-01T00:00Z, 2040-03-01T00:00:00Z", "2040-03-01 00:00 utc, 2040-03-01T00:00:00Z",
+        "2040-03-01T00:00+02, 2040-02-29T22:00:00Z"})
+    void readsATimeWithoutAnOffsetInItsZone(String typed, Instant meant) {
+        for (String timing : new String[] {"{\"cron\":\"0 21 * * *\"", "{\"everySeconds\":60"}) {
+            String inNewYork = timing + ",\"timeZone\":\"America/New_York\",";
+
+            assertEquals(meant, parse(inNewYork + "\"from\":\"" + typed + '"' + REST).timing().from());
+            assertEquals(meant, parse(inNewYork + "\"until\":\"" + typed + '"' + REST).timing().until());
+        }
+    }
+
     @Test
     void hasDefaults() {
         ScheduleDefinition definition = parse("{\"everySeconds\":60,\"timeZone\":null" + REST);

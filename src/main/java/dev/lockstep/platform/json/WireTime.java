@@ -11,11 +11,13 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
+import java.time.zone.ZoneOffsetTransition;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,7 +31,7 @@ public final class WireTime {
 
     /** A date, a time, and the sign and size of an offset. In a query, a plus arrives as a space. */
     private static final Pattern TYPED = Pattern.compile("([+-]?\\d{4,9}-\\d\\d-\\d\\d)(?:[T ](\\d\\d:\\d\\d(?::\\d\\d(?:[.,]\\d{0,9})?)?)"
-        + "(?: ?(?:Z|UTC|([-+ ])(\\d\\d(?:\\d\\d|:\\d\\d(?::\\d\\d)?)?)))?)?", Pattern.CASE_INSENSITIVE);
+        + "(?: ?(?:(Z|UTC)|([-+ ])(\\d\\d(?:\\d\\d|:\\d\\d(?::\\d\\d)?)?)))?)?", Pattern.CASE_INSENSITIVE);
 
     private WireTime() {
     }
@@ -71,7 +73,12 @@ public final class WireTime {
      * @throws Refusal bad_request if {@link #parse} cannot read it
      */
     public static Instant read(String name, String text) {
-        return parse(text).orElseThrow(() -> new Refusal(ErrorCode.BAD_REQUEST,
+        return read(name, text, ZoneOffset.UTC);
+    }
+
+    /** The same, with the zone of a time that has no offset. */
+    public static Instant read(String name, String text, ZoneId zone) {
+        return parse(text, zone).orElseThrow(() -> new Refusal(ErrorCode.BAD_REQUEST,
             name + " must be an ISO-8601 instant, such as 2026-10-01T09:00:00Z"));
     }
 
@@ -80,18 +87,29 @@ public final class WireTime {
      * Returns nothing for other text, and for years that the database cannot store.
      */
     public static Optional<Instant> parse(String text) {
+        return parse(text, ZoneOffset.UTC);
+    }
+
+    private static Optional<Instant> parse(String text, ZoneId zone) {
         Matcher typed = TYPED.matcher(text);
         if (!typed.matches()) {
             return Optional.empty();
         }
         try {
             LocalTime time = typed.group(2) == null ? LocalTime.MIDNIGHT : LocalTime.parse(typed.group(2).replace(',', '.'));
-            ZoneOffset offset = typed.group(3) == null ? ZoneOffset.UTC : ZoneOffset.of(typed.group(3).replace(' ', '+') + typed.group(4));
-            Instant at = LocalDate.parse(typed.group(1)).atTime(time).toInstant(offset);
+            ZoneId meant = typed.group(4) != null ? ZoneOffset.of(typed.group(4).replace(' ', '+') + typed.group(5))
+                : typed.group(3) != null ? ZoneOffset.UTC : zone;
+            Instant at = instant(LocalDate.parse(typed.group(1)).atTime(time), meant);
             return isStorable(at) ? Optional.of(at) : Optional.empty();
         } catch (DateTimeException notOne) {
             return Optional.empty();
         }
+    }
+
+    /** As for the runs of a schedule: a time that the clocks skip is the end of the gap, and one that they repeat is the first. */
+    private static Instant instant(LocalDateTime time, ZoneId zone) {
+        ZoneOffsetTransition change = zone.getRules().getTransition(time);
+        return change != null && change.isGap() ? change.getInstant() : time.atZone(zone).toInstant();
     }
 
     /** The instant so many milliseconds after the start of 1970. Returns nothing for years that the database cannot store. */
