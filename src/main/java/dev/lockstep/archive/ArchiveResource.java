@@ -7,6 +7,7 @@ import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.input.Destructive;
+import dev.lockstep.platform.json.UnsetFilters;
 import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
@@ -69,9 +70,9 @@ public class ArchiveResource {
     @QueueFrom(Source.QUERY)
     public ArchiveDeletion delete(@QueryParam("queue") @Nullable String queue, @QueryParam("transactionId") @Nullable String transactionId,
                                   @QueryParam("from") @Nullable String from, @QueryParam("to") @Nullable String to) {
-        if ("".equals(transactionId) || "".equals(from) || "".equals(to)) {
-            throw new Refusal(ErrorCode.BAD_REQUEST, "transactionId, from and to must not be empty; leave out what you do not filter by");
-        }
+        UnsetFilters.refuseEmpty("transactionId", transactionId);
+        UnsetFilters.refuseEmpty("from", from);
+        UnsetFilters.refuseEmpty("to", to);
         Selection selection = selection(queue, transactionId, from, to);
         return new ArchiveDeletion(selection.queue(), deleteAll(selection));
     }

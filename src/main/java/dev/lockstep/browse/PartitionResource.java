@@ -11,7 +11,9 @@ import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.input.Destructive;
 import dev.lockstep.platform.json.Descriptive;
+import dev.lockstep.platform.json.JsonBody;
 import dev.lockstep.platform.json.RequestReader;
+import dev.lockstep.platform.json.UnsetFilters;
 import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
@@ -124,7 +126,7 @@ public class PartitionResource {
     @QueueFrom(Source.CODE)
     public Released release(@PathParam("partitionId") String partitionId, byte[] body) {
         long id = id(Right.OPERATE, partitionId);
-        ControlRequest request = requests.read(body, ControlRequest.class);
+        ControlRequest request = control(body);
         String group = group(request.consumerGroup());
         PartitionName name = name(id);
         long released = transactions.retry(() -> controls.release(caller.get(), id, group, request.offset()));
@@ -140,7 +142,7 @@ public class PartitionResource {
     @QueueFrom(Source.CODE)
     public Retried retry(@PathParam("partitionId") String partitionId, byte[] body) {
         long id = id(Right.OPERATE, partitionId);
-        ControlRequest request = requests.read(body, ControlRequest.class);
+        ControlRequest request = control(body);
         String group = group(request.consumerGroup());
         PartitionName name = name(id);
         boolean wasDelayed = transactions.retry(() -> controls.retry(caller.get(), id, group, request.offset()));
@@ -164,6 +166,12 @@ public class PartitionResource {
             return null;
         });
         return new Skipped(true, name.queue(), name.partition(), partitionId, group, request.transactionId());
+    }
+
+    private ControlRequest control(byte[] body) {
+        ControlRequest request = requests.read(body, ControlRequest.class);
+        UnsetFilters.refuse(JsonBody.parse(body, 1, ErrorCode.BAD_REQUEST), "offset");
+        return request;
     }
 
     private PartitionName name(long id) {

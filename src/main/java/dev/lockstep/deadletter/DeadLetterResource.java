@@ -11,6 +11,7 @@ import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.input.Destructive;
+import dev.lockstep.platform.json.UnsetFilters;
 import dev.lockstep.platform.rest.ErrorResponse;
 import dev.lockstep.platform.rest.Page;
 import dev.lockstep.platform.rest.Parameters;
@@ -34,7 +35,6 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 /** {@code /api/v1/dlq} (contract section F.1). */
 @Path("/api/v1/dlq")
@@ -139,10 +139,11 @@ public class DeadLetterResource {
                           @QueryParam("errorContains") String errorContains,
                           @QueryParam("from") String from, @QueryParam("to") String to, @QueryParam("after") String after,
                           @QueryParam("where") String where, @QueryParam("payloadContains") String payloadContains) {
-        // an unset variable of a script must not widen the purge. An empty consumerGroup is released with the meaning "all groups"
-        if (Stream.of(partition, reason, from, to).anyMatch(""::equals)) {
-            throw new Refusal(ErrorCode.BAD_REQUEST, "partition, reason, from and to must not be empty; leave out what you do not filter by");
-        }
+        UnsetFilters.refuseEmpty("consumerGroup", group);
+        UnsetFilters.refuseEmpty("partition", partition);
+        UnsetFilters.refuseEmpty("reason", reason);
+        UnsetFilters.refuseEmpty("from", from);
+        UnsetFilters.refuseEmpty("to", to);
         SoughtText.check("errorContains", errorContains);
         Optional<ContentFilter> content = content(where, payloadContains, after);
         Filter filter = filter(queue, group, partition, reason, errorContains, from, to);

@@ -47,6 +47,9 @@ public class ReplayResponses {
             if (Boolean.TRUE.equals(onlyFailedGroup) && (queue != null || partition != null)) {
                 throw new Refusal(ErrorCode.BAD_REQUEST, "with onlyFailedGroup the message goes to its own partition");
             }
+            if (payload != null && "".equals(payload.stringOrNull())) {
+                throw new Refusal(ErrorCode.BAD_REQUEST, "payload must not be empty; leave it out to replay the message's own");
+            }
             return new Target(queue == null ? null : queue.strip(), partition == null ? null : partition.strip(), Audience.of(onlyFailedGroup),
                 payload == null ? null : payload.text());
         }
@@ -75,7 +78,7 @@ public class ReplayResponses {
         try {
             Target target = new String(body, StandardCharsets.UTF_8).isBlank() ? Target.origin(Audience.FAILED_GROUP)
                 : requests.readWithJson(body, Request.class, "payload")
-                    .target(JsonBody.parse(body, 1, ErrorCode.BAD_REQUEST).field("payload"));
+                    .target(JsonBody.parse(body, 1, ErrorCode.BAD_REQUEST).fieldOrNull("payload"));
             if (target.queue() != null) {
                 caller.rights().require(Right.PUSH, target.queue());
             }

@@ -2,6 +2,7 @@ package dev.lockstep.deadletter;
 
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.json.UnsetFilters;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -17,9 +18,7 @@ final class SoughtText {
         if (text == null) {
             return;
         }
-        if (text.isEmpty()) {
-            throw new Refusal(ErrorCode.BAD_REQUEST, filter + " must not be empty; leave out what you do not filter by");
-        }
+        UnsetFilters.refuseEmpty(filter, text);
         if (text.indexOf('\0') >= 0 || !StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
             throw new Refusal(ErrorCode.BAD_REQUEST, filter + " must be valid Unicode without a NUL");
         }

@@ -15,7 +15,9 @@ import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.input.Destructive;
 import dev.lockstep.platform.json.Descriptive;
+import dev.lockstep.platform.json.JsonBody;
 import dev.lockstep.platform.json.RequestReader;
+import dev.lockstep.platform.json.UnsetFilters;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CallRights;
@@ -162,6 +164,7 @@ public class PullResource {
     @QueueFrom(Source.CODE)
     public Closed close(byte[] body) {
         CloseBody request = requests.readKnown(body, CloseBody.class);
+        UnsetFilters.refuseNull(JsonBody.parse(body, 1, ErrorCode.BAD_REQUEST), "consumerGroup");
         caller.rights().require(Right.CONSUME, request.queue());
         return new Closed(
             transactions.callLong(() -> opening.close(owned(request.queue(), request.consumerGroup()), true, caller.rights())));

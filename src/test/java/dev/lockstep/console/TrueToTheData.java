@@ -165,6 +165,9 @@ interface TrueToTheData {
         browser.fill("field-payload", offered + ",\"queue\":\"another\"");
         browser.press("Replay");
         browser.awaitText(".remark", "not JSON");
+        browser.fill("field-payload", "null");
+        browser.press("Replay");
+        browser.awaitText(".remark", "cannot be null");
         browser.fill("field-payload", offered.replace("total", "sum"));
         browser.press("Replay");
         browser.awaitText("#results", "Replayed");
