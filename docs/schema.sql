@@ -1585,12 +1585,13 @@ begin
             end if;
         else
             least_value := (field.key = 'ttlMs')::int;
-            most_value := case field.key when 'priority' then 9 else 9007199254740 end;
+            most_value := case field.key when 'priority' then 9 when 'delayMs' then 1577923200000 else 9007199254740 end;
             if not (case when jsonb_typeof(field.value) = 'number'
                     then field.value::numeric between least_value and most_value and field.value::numeric % 1 = 0
                         and scale(field.value::numeric) <= 30
                     else false end) then
-                return format('%s must be an integer from %s to %s', field.key, least_value, most_value);
+                return format('%s must be an integer from %s to %s%s', field.key, least_value, most_value,
+                    case field.key when 'delayMs' then '; it counts from now, not from 1970' end);
             end if;
         end if;
     end loop;
@@ -1653,7 +1654,7 @@ declare
 begin
     if "lockstep".is_plain_push(queue, body, partition, transaction_id) and current_setting('citus.version', true) is null then
         insert into "lockstep".intake (queue_id, partition_name, transaction_id, payload, options, producer)
-        select id, coalesce(nullif(partition, ''), 'Default'), transaction_id, body, options, session_user
+        select id, coalesce(nullif(partition, ''), 'Default'), nullif(transaction_id, ''), body, options, session_user
         from "lockstep".queue_for_plain_push(queue, options) id;
         -- the cast raises the error for a payload that is no JSON
         if found and body::json is not null then
@@ -1674,7 +1675,7 @@ begin
     partition := coalesce(nullif(partition, ''), 'Default');
     queue_id := "lockstep".accepting_queue(queue, body, partition, transaction_id, options, true);
     insert into "lockstep".intake (queue_id, partition_name, transaction_id, payload, options, producer)
-    values (queue_id, partition, transaction_id, body, nullif(options, 'null'), session_user);
+    values (queue_id, partition, nullif(transaction_id, ''), body, nullif(options, 'null'), session_user);
 end $function$;
 
 CREATE OR REPLACE FUNCTION lockstep.push_batch(batch text[])
@@ -1690,7 +1691,7 @@ begin
                 then (select id from "lockstep".queue_for_plain_push(batch[1][1], batch[5][1]::jsonb) id) end,
             "lockstep".accepting_queue(a.queue, a.body, a.partition, a.transaction_id, a.options, true)),
         a.partition, a.transaction_id, a.body::json::text, nullif(a.options, 'null'), session_user
-    from (select batch[1][i], batch[2][i], coalesce(nullif(batch[3][i], ''), 'Default'), batch[4][i], batch[5][i]::jsonb
+    from (select batch[1][i], batch[2][i], coalesce(nullif(batch[3][i], ''), 'Default'), nullif(batch[4][i], ''), batch[5][i]::jsonb
           from generate_subscripts(batch, 2) i offset 0) a (queue, body, partition, transaction_id, options);
 end $function$;
 

@@ -5,13 +5,15 @@ package dev.lockstep.step;
  *
  * @param partition {@code Default} if it is null or empty
  * @param offset the next offset that the group reads, at least 0; null to forget the position
- * @param metadata stored with the position, at most 4096 bytes, or null
- * @param subscriptionMode how the group is registered if it is new: {@code all} or {@code new}; null for the server's default
+ * @param metadata stored with the position, at most 4096 bytes; null or empty for none
+ * @param subscriptionMode how the group is registered if it is new: {@code all} or {@code new}; null or empty for the server's default
  */
 public record Position(String queue, String consumerGroup, String partition, Long offset, String metadata, String subscriptionMode) {
 
     public Position {
         partition = partition == null || partition.isEmpty() ? Push.DEFAULT_PARTITION : partition;
+        metadata = "".equals(metadata) ? null : metadata;
+        subscriptionMode = "".equals(subscriptionMode) ? null : subscriptionMode;
     }
 
     /** The group reads this offset next. */

@@ -11,10 +11,11 @@ import java.util.UUID;
  * A message to push. The queue and the partition are created if they do not exist; their names have at most 411 bytes together.
  *
  * @param partition {@code Default} if it is null or empty
- * @param transactionId the deduplication key inside the partition, at most 65,535 bytes; null for the id that the message will get
+ * @param transactionId the deduplication key inside the partition, at most 65,535 bytes; null or empty for the id that the message
+ *     will get
  * @param traceId shown to consumers, or null
  * @param headers at most 64, of 8,192 bytes together. A name has 1 to 64 of {@code a-z 0-9 . _ -} and does not begin with {@code queen-}
- * @param delay before the message takes its place in the partition, 0 to {@link Ack#MAX_DELAY}
+ * @param delay before the message takes its place in the partition, 0 to {@link #MAX_DELAY}
  * @param priority 0 to 9; a work queue delivers a higher one first
  * @param ttl from the push until the message expires, 1 ms to {@link Ack#MAX_DELAY}; null for never
  */
@@ -24,9 +25,12 @@ public record Push(String queue, String partition, String transactionId, UUID tr
     public static final String DEFAULT_PARTITION = "Default";
     /** The priority of messages that name none. */
     public static final int DEFAULT_PRIORITY = 4;
+    /** The longest delay, 50 years. A longer one is probably a time in milliseconds since 1970. */
+    public static final Duration MAX_DELAY = Duration.ofDays(18_263);
 
     public Push {
         partition = partition == null || partition.isEmpty() ? DEFAULT_PARTITION : partition;
+        transactionId = "".equals(transactionId) ? null : transactionId;
         Objects.requireNonNull(payload, "payload");
         headers = headers == null ? Map.of() : WireText.headers(headers);
         delay = delay == null ? Duration.ZERO : delay;

@@ -9,6 +9,7 @@ import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.json.JsonValue.Kind;
 import dev.lockstep.platform.json.KnownNames;
 import dev.lockstep.step.Ack;
+import dev.lockstep.step.Push;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,7 +97,15 @@ public final class AckParser {
         Long partitionId = partitionId(text(item, "partitionId", where));
         Ack ack = new Ack(transactionId, partitionId == null ? NO_PARTITION : partitionId, group, text(item, "leaseId", where),
             knownStatus(item, where), text(item, "error", where), delay(item, where, ErrorCode.BAD_BODY));
+        warnOfLongDelay(ack.delay());
         return withOptions(ack, item, where, ErrorCode.BAD_BODY);
+    }
+
+    /** Warns of a delay that a push would be refused for. It may be null. */
+    public static void warnOfLongDelay(Duration delay) {
+        if (delay != null && delay.compareTo(Push.MAX_DELAY) > 0) {
+            Warnings.addOrLog("delayMs is more than 50 years, and the message waits so long; a retry's delay counts from now, not from 1970");
+        }
     }
 
     /** Adds the fields {@code offset}, {@code preferBackoff} and {@code late} to an ack, if its JSON has them. */

@@ -144,7 +144,7 @@ final class FetchRequest {
     /** A number or boolean counts as its text: clients name partitions {@code 0}. */
     private static String partition(JsonValue entry, String at) {
         JsonValue partition = entry.fieldOrNull("partition");
-        if (partition == null) {
+        if (partition == null || "".equals(partition.stringOrNull())) {
             return Push.DEFAULT_PARTITION;
         }
         return partition.is(Kind.STRING) ? text(entry, "partition", at) : partition.compact();

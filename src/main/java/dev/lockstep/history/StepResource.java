@@ -68,15 +68,17 @@ public class StepResource {
     @GET
     public Steps list(@QueryParam("partitionId") String partitionId, @QueryParam("transactionId") String transactionId,
                       @QueryParam("before") String before, @QueryParam("limit") String limit) {
-        if ((partitionId == null) != (transactionId == null)) {
+        String partition = Parameters.name(partitionId);
+        String message = Parameters.name(transactionId);
+        if ((partition == null) != (message == null)) {
             throw new Refusal(ErrorCode.BAD_REQUEST, "a message is named by partitionId and transactionId together");
         }
         int atMost = (int) Parameters.limit(limit, LIMIT, MAX_LIMIT);
         long end = Parameters.number("before", before, Long.MAX_VALUE);
         return transactions.call(() -> {
             UUID tenant = caller.get().tenant();
-            Page page = partitionId == null ? history.before(tenant, end, atMost)
-                : history.ofMessage(tenant, Parameters.partitionId(partitionId).orElse(0), transactionId, end, atMost);
+            Page page = partition == null ? history.before(tenant, end, atMost)
+                : history.ofMessage(tenant, Parameters.partitionId(partition).orElse(0), message, end, atMost);
             return new Steps(history.isOn(), views(tenant, page.steps()), page.next() == null ? null : Long.toString(page.next()));
         });
     }

@@ -41,7 +41,9 @@ public final class TraceBodies {
                         String eventType, @Nullable String worker) {
         TraceRequest {
             traceNames = traceNames == null ? List.of() : traceNames.stream().distinct().toList();
-            eventType = eventType == null ? "event" : eventType;
+            eventType = eventType == null || eventType.isEmpty() ? "event" : eventType;
+            consumerGroup = "".equals(consumerGroup) ? null : consumerGroup;
+            worker = "".equals(worker) ? null : worker;
         }
 
         @AssertTrue(message = "transactionId has more than " + PushItemParser.MAX_TRANSACTION_ID_BYTES + " bytes, or a name more than "

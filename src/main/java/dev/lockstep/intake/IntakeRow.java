@@ -12,6 +12,7 @@ import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.trace.TraceContext;
 import dev.lockstep.platform.wake.PartitionsReady;
 import dev.lockstep.push.PushItemParser;
+import dev.lockstep.step.Ack;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -30,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public record IntakeRow(long id, long queueId, Instant at, @Nullable String queue, @Nullable Pushed pushed, @Nullable Acked acked) {
-    private static final PushItemParser PARSER = new PushItemParser(ErrorCode.BAD_REQUEST);
+    /** A row may be older than the limit of new pushes, and its sender has committed. */
+    private static final PushItemParser PARSER = new PushItemParser(ErrorCode.BAD_REQUEST, Ack.MAX_DELAY);
 
     /**
      * A push.

@@ -99,7 +99,8 @@ public class LockResource {
         };
         boolean hasTime = action == Action.ACQUIRE || action == Action.RENEW;
         boolean hasToken = action == Action.RENEW || action == Action.RELEASE;
-        return new Operation(action, name(fields), hasTime ? integer(fields, "ttlSeconds", null, Long.MAX_VALUE) : 0, fields.text("owner"),
+        String owner = fields.text("owner");
+        return new Operation(action, name(fields), hasTime ? integer(fields, "ttlSeconds", null, Long.MAX_VALUE) : 0, "".equals(owner) ? null : owner,
             (int) integer(fields, "limit", 1L, MAX_PERMITS), (int) integer(fields, "slot", 0L, MAX_PERMITS - 1),
             hasToken ? integer(fields, "token", null, Long.MAX_VALUE) : 0);
     }

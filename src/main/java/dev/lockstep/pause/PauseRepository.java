@@ -83,6 +83,10 @@ public class PauseRepository extends PipelineRepository {
      */
     record Request(@NotNull(message = "queue (string) is required") String queue, String consumerGroup, String partition, String until,
                    @Descriptive String reason) {
+        Request {
+            reason = "".equals(reason) ? null : reason;
+        }
+
         /** @throws Refusal bad_request if the text is not an instant */
         Instant end() {
             return until == null ? null : WireTime.inMicroseconds(WireTime.read("until", until));

@@ -153,7 +153,7 @@ public class PopResource {
         pops.admit(caller.get(), target, request);
         boolean isReady = pops.areClosed() || waiting.isReady(watcher);
         LockWait.keepThread();
-        if (isReady || !uri.getQueryParameters().containsKey("timeout")) {
+        if (isReady || PopRequest.text(uri.getQueryParameters()::getFirst, "timeout").isEmpty()) {
             answer.accept(isReady);
         } else {
             park(watcher, response, connection, () -> answer.accept(false));

@@ -131,7 +131,7 @@ public class OpeningService {
             throw new Refusal(ErrorCode.BAD_REQUEST,
                 "description has at most " + Queues.MAX_DESCRIPTION + " characters, and no NUL or half of a surrogate pair");
         }
-        traits.describe(what.tenant(), what.queue(), what.group(), description);
+        traits.describe(what.tenant(), what.queue(), what.group(), "".equals(description) ? null : description);
         return expiry.leaveToConsumers(what.tenant(), what.queue(), what.group(), expiryHeader);
     }
 

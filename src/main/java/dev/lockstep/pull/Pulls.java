@@ -26,6 +26,7 @@ import dev.lockstep.queues.Peek;
 import dev.lockstep.queues.Queues;
 import dev.lockstep.ready.WaitingPop;
 import dev.lockstep.step.Ack;
+import dev.lockstep.step.Push;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -146,10 +147,11 @@ public class Pulls {
         require(!offsets.isEmpty() && offsets.size() <= Queues.MAX_OFFSETS && offsets.stream().allMatch(one -> one != null && one >= 0),
             "offsets must be 1 to " + Queues.MAX_OFFSETS + " numbers from 0");
         PopRequest request = request("", leaseSeconds, 1).reserving(memory);
+        PopTarget target = PopTarget.partition(queue, partition.isEmpty() ? Push.DEFAULT_PARTITION : partition);
         long reached = -1;
         while (!pops.areClosed()) {
             Delivery delivery = pops.claimNamed(caller.tenant(), request,
-                new PopCall.Named(PopTarget.partition(queue, partition), offsets));
+                new PopCall.Named(target, offsets));
             if (!delivery.isEmpty()) {
                 return Optional.of(new LeasedBatch(request, delivery));
             }

@@ -31,13 +31,19 @@ public final class PushItemParser {
         .advising("use partition", "key", "partitionKey");
 
     private static final int MAX_PRIORITY = 9;
-    private static final long MAX_MILLIS = Ack.MAX_DELAY.toMillis();
 
     private final ErrorCode onFailure;
+    private final Duration maxDelay;
 
     /** @param onFailure the code for a message that is invalid */
     public PushItemParser(ErrorCode onFailure) {
+        this(onFailure, Push.MAX_DELAY);
+    }
+
+    /** @param maxDelay the longest delay that it accepts */
+    public PushItemParser(ErrorCode onFailure, Duration maxDelay) {
         this.onFailure = onFailure;
+        this.maxDelay = maxDelay;
     }
 
     /**
@@ -58,9 +64,9 @@ public final class PushItemParser {
             throw new Refusal(onFailure, where + ": payload is required");
         }
         JsonValue traceId = item.field("traceId");
-        Long delay = number(item, "delayMs", 0, MAX_MILLIS, where);
+        Long delay = number(item, "delayMs", 0, maxDelay.toMillis(), where);
         Long priority = number(item, "priority", 0, MAX_PRIORITY, where);
-        Long ttl = number(item, "ttlMs", 1, MAX_MILLIS, where);
+        Long ttl = number(item, "ttlMs", 1, Ack.MAX_DELAY.toMillis(), where);
         Push push = new Push(queue, text(item, "partition", where), text(item, "transactionId", where),
             traceId == null ? null : traceId.uuidOrNull(), Json.checked(payload.text()),
             MessageHeaders.parse(item.field("headers"), refusalOfHeaders(where)), delay == null ? null : Duration.ofMillis(delay),
@@ -71,7 +77,7 @@ public final class PushItemParser {
         if (!Bundle.isName(push.headers().getOrDefault(Bundle.HEADER, "none"))) {
             Warnings.add("no timer can wait for " + where + ": the name of a bundle has 1 to 128 of A-Z a-z 0-9 . _ : -");
         }
-        if (push.traceId() == null && item.fieldOrNull("traceId") != null) {
+        if (push.traceId() == null && item.fieldOrNull("traceId") != null && !"".equals(traceId.stringOrNull())) {
             Warnings.add("traceId is no UUID and was ignored");
         }
         return push;
@@ -81,8 +87,8 @@ public final class PushItemParser {
     public void check(Push push, String where) {
         checkNames(push, where);
         MessageHeaders.check(push.headers(), refusalOfHeaders(where));
-        requireTime(push.delay(), "delayMs", 0, where);
-        requireTime(push.ttl(), "ttlMs", 1, where);
+        requireTime(push.delay(), "delayMs", 0, maxDelay, where);
+        requireTime(push.ttl(), "ttlMs", 1, Ack.MAX_DELAY, where);
         if (push.priority() < 0 || push.priority() > MAX_PRIORITY) {
             throw outOfRange("priority", 0, MAX_PRIORITY, where);
         }
@@ -142,14 +148,15 @@ public final class PushItemParser {
         return value == null ? null : (Long) value.asLong();
     }
 
-    private void requireTime(Duration time, String field, long leastMillis, String where) {
-        if (time != null && (time.compareTo(Duration.ofMillis(leastMillis)) < 0 || time.compareTo(Ack.MAX_DELAY) > 0)) {
-            throw outOfRange(field, leastMillis, MAX_MILLIS, where);
+    private void requireTime(Duration time, String field, long leastMillis, Duration most, String where) {
+        if (time != null && (time.compareTo(Duration.ofMillis(leastMillis)) < 0 || time.compareTo(most) > 0)) {
+            throw outOfRange(field, leastMillis, most.toMillis(), where);
         }
     }
 
     private Refusal outOfRange(String field, long least, long most, String where) {
-        return new Refusal(onFailure, where + ": " + field + " must be an integer from " + least + " to " + most);
+        return new Refusal(onFailure, where + ": " + field + " must be an integer from " + least + " to " + most
+            + (field.equals("delayMs") ? "; it counts from now, not from 1970" : ""));
     }
 
     private Function<String, Refusal> refusalOfHeaders(String where) {

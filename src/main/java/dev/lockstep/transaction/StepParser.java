@@ -291,6 +291,7 @@ public final class StepParser {
         requireText(ack.transactionId(), "transactionId", where);
         requireText(ack.consumerGroup(), "consumerGroup", where);
         requireText(ack.leaseId(), "leaseId", where);
+        AckParser.warnOfLongDelay(ack.delay());
     }
 
     private static void requireText(String text, String field, String where) {

@@ -1,5 +1,6 @@
 package dev.lockstep.worker;
 
+import dev.lockstep.ack.AckParser;
 import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.platform.database.DatabaseException;
 import dev.lockstep.platform.database.DatabaseFailure;
@@ -84,7 +85,9 @@ public record Disposition(Action action, long delayMillis, String reason, boolea
 
     private static Disposition delayed(Action action, HandlerResult result, String reason) {
         try {
-            return new Disposition(action, RetryTable.delayOf(result).toMillis(), reason, false, null);
+            Duration delay = RetryTable.delayOf(result);
+            AckParser.warnOfLongDelay(delay);
+            return new Disposition(action, delay.toMillis(), reason, false, null);
         } catch (IllegalArgumentException invalid) {
             return deadLetter(invalid.getMessage(), invalid);
         }

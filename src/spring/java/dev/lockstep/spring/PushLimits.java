@@ -44,7 +44,7 @@ final class PushLimits {
         checkMessage(message.queue(), message.partition(), message.transactionId(), message.payload(), message.headers());
         JsonNode options = StepBody.of(new Step().push(message)).at("/operations/0");
         checkRange(options, "priority", 0, 9);
-        checkRange(options, "delayMs", 0, MILLIS);
+        checkRange(options, "delayMs", 0, Push.MAX_DELAY.toMillis());
         checkRange(options, "ttlMs", 1, MILLIS);
     }
 

@@ -98,7 +98,7 @@ class DelayedMessagesIT {
     @Test
     void pagesThroughMessagesThatAreDueTogether() {
         broker.push(IntStream.range(0, 9).mapToObj(n -> Map.<String, Object>of("queue", queue, "partition", "p" + n % 4,
-            "transactionId", "m" + n, "payload", n, "delayMs", 9_007_199_254_740L)).toList());
+            "transactionId", "m" + n, "payload", n, "delayMs", 1_577_923_200_000L)).toList());
         assertEquals(IntStream.range(0, 9).mapToObj(n -> "m" + n).toList(), pages(2).stream().flatMap(List::stream).sorted().toList());
     }
 

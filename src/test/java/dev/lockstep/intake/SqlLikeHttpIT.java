@@ -67,11 +67,11 @@ class SqlLikeHttpIT extends SqlCase {
                 new Case(true, "1", "ü".repeat(198) + "x", null, null), new Case(false, "1", "ü".repeat(199), null, null),
                 new Case(true, "1", null, "x".repeat(65_535), null), new Case(false, "1", null, "x".repeat(65_534) + "ü", null)),
             options(true, "{}", "{'priority':0,'ttlMs':9007199254740,'delayMs':0}", "{'priority':9,'ttlMs':60000}", "{'delayMs':60000}",
-                "{'delayMs':9007199254740}", "{'priority':1.0,'ttlMs':6e4}",
+                "{'delayMs':1577923200000}", "{'priority':1.0,'ttlMs':6e4}",
                 "{'priority':null,'headers':null}", "{'headers':{}}", "{'headers':{'b':'ü<','a.1_-':''}}",
                 headers(64), "{'headers':{'a':'" + "x".repeat(8186) + "'}}", "{'headers':{'" + "n".repeat(64) + "':''}}"),
             options(false, "{'priority':10}", "{'priority':-1}", "{'priority':'1'}", "{'priority':1.5}", "{'ttlMs':0}",
-                "{'ttlMs':9007199254741}", "{'delayMs':-1}", "{'delayMs':9007199254741}", "{'delayMs':true}", "{'headers':[]}",
+                "{'ttlMs':9007199254741}", "{'delayMs':-1}", "{'delayMs':1577923200001}", "{'delayMs':true}", "{'headers':[]}",
                 "{'headers':{'A':''}}", "{'headers':{'':''}}", "{'headers':{'a\\n':''}}", "{'headers':{'queen-a':''}}",
                 "{'headers':{'a':1}}", "{'headers':{'a':null}}", headers(65), "{'headers':{'a':'" + "x".repeat(8187) + "'}}",
                 "{'headers':{'" + "n".repeat(65) + "':''}}")).flatMap(Function.identity());

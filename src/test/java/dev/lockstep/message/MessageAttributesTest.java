@@ -52,7 +52,7 @@ class MessageAttributesTest {
         assertLimit(PUSH.priority(0), PUSH.priority(-1));
         assertLimit(PUSH.priority(9), PUSH.priority(10));
         assertLimit(PUSH.delay(Duration.ZERO), PUSH.delay(Duration.ofMillis(-1)));
-        assertLimit(PUSH.delay(Ack.MAX_DELAY), PUSH.delay(Ack.MAX_DELAY.plusMillis(1)));
+        assertLimit(PUSH.delay(Duration.ofDays(18_263)), PUSH.delay(Duration.ofDays(18_263).plusMillis(1)));
         assertLimit(PUSH.ttl(Duration.ofMillis(1)), PUSH.ttl(Duration.ZERO));
         assertLimit(PUSH.ttl(Ack.MAX_DELAY), PUSH.ttl(Ack.MAX_DELAY.plusMillis(1)));
     }

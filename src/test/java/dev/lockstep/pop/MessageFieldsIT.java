@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.step.Ack;
+import dev.lockstep.step.Push;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Json;
@@ -102,7 +103,7 @@ class MessageFieldsIT {
 
     @Test
     void aDelayedMessageIsDeduplicatedAtItsPushAndTakesItsPlaceLater() {
-        JsonNode first = push(0, 1, Map.of("delayMs", Ack.MAX_DELAY.toMillis()));
+        JsonNode first = push(0, 1, Map.of("delayMs", Push.MAX_DELAY.toMillis()));
         assertFalse(first.has("offset"));
         assertEquals(first.get("message_id"), push(0, 1, Map.of()).get("message_id"));
         assertEquals("duplicate", broker.commit(new StepRequest().push(queue, null, "m0", 0)).json().path("reason").asText());

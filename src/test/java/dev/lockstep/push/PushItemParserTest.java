@@ -69,6 +69,12 @@ class PushItemParserTest {
     }
 
     @Test
+    void readsAnEmptyTransactionIdAsNone() {
+        assertEquals(Push.to("q", 1), parse("{'queue':'q','payload':1,'transactionId':''}"));
+        assertEquals(Push.to("q", 1), Push.to("q", 1).transactionId(""));
+    }
+
+    @Test
     void ignoresUnknownFields() {
         assertEquals(new Push("q", "Default", null, null, Json.checked("1")),
             parse("{'queue':'q','payload':1,'producerSub':'mallory','colour':[],'x':{}}"));

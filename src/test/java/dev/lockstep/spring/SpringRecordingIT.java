@@ -65,8 +65,8 @@ class SpringRecordingIT extends OnSharedServer {
         limit("high priority", push(one -> one.priority(9)), push(one -> one.priority(10)));
         limit("low priority", push(one -> one.priority(0)), push(one -> one.priority(-1)));
         limit("negative delay", push(one -> one.delay(Duration.ZERO)), push(one -> one.delay(Duration.ofNanos(-1))));
-        limit("long delay", push(one -> one.delay(Duration.ofMillis(9_007_199_254_740L))),
-            push(one -> one.delay(Duration.ofMillis(9_007_199_254_741L))));
+        limit("long delay", push(one -> one.delay(Push.MAX_DELAY)),
+            push(one -> one.delay(Push.MAX_DELAY.plusMillis(1))));
         limit("time to live", push(one -> one.ttl(Duration.ofMillis(1))), push(one -> one.ttl(Duration.ofNanos(999_999))));
         limit("names", push(one -> one.partition("p".repeat(411 - queue.length()))),
             push(one -> one.partition("p".repeat(412 - queue.length()))));

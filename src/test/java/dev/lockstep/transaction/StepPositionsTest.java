@@ -123,7 +123,7 @@ class StepPositionsTest {
             assertEquals("position at index 0: metadata has more than 4096 bytes",
                 rolledBack(ErrorCode.TOO_LARGE, body("{" + NAMES + ",'offset':0,'metadata':'" + metadata + "x'}")));
         }
-        assertEquals("", position(NAMES + ",'offset':0,'metadata':''").metadata());
+        assertEquals(position(NAMES + ",'offset':0"), position(NAMES + ",'offset':0,'metadata':'','subscriptionMode':''"));
     }
 
     @Test

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.gson.JsonSyntaxException;
 import dev.lockstep.platform.database.DatabaseException;
+import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.step.Json;
 import dev.lockstep.worker.Disposition.Action;
 import dev.lockstep.worker.HandlerPlan.RetryRule;
@@ -86,6 +87,15 @@ class DispositionTest {
         assertEquals(0, of(HandlerResult.retry(Duration.ZERO)).delayMillis());
         assertEquals(1, of(HandlerResult.retry(Duration.ofNanos(1))).delayMillis());
         assertEquals(HandlerResult.MAX_DELAY_MILLIS, of(HandlerResult.retry(Duration.ofMillis(HandlerResult.MAX_DELAY_MILLIS))).delayMillis());
+    }
+
+    @Test
+    void warnsOfADelayThatIsProbablyATime() {
+        Duration time = Duration.ofMillis(1_799_444_027_000L);
+
+        assertEquals(1, Warnings.of(() -> of(HandlerResult.retry(time))).size());
+        assertEquals(1, Warnings.of(() -> of(HandlerResult.snooze(time))).size());
+        assertEquals(List.of(), Warnings.of(() -> of(HandlerResult.retry(Duration.ofDays(18_263)))));
     }
 
     @Test

@@ -60,7 +60,7 @@ public final class MessageMapping {
 
         /** The same with another delay, if it is in range. */
         public Sending after(long millis) throws JMSException {
-            return new Sending(deliveryMode, priority, timeToLive, upTo(Ack.MAX_DELAY.toMillis(), millis, "delivery delay"));
+            return new Sending(deliveryMode, priority, timeToLive, upTo(Push.MAX_DELAY.toMillis(), millis, "delivery delay"));
         }
 
         private static long upTo(long most, long value, String what) throws JMSException {

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.lockstep.jms.adapter.BeanOptions;
 import dev.lockstep.jms.message.MessageMapping.Sending;
 import dev.lockstep.queues.Head;
-import dev.lockstep.step.Ack;
 import dev.lockstep.step.Push;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.DeliveryMode;
@@ -170,7 +169,7 @@ class MessageMappingTest {
     @Test
     void takesTheDelayOfActiveMqClassic() throws Exception {
         Map<Object, Long> delays = Map.of(5000L, 5000L, 5001, 5001L, "5002", 5002L, -1, 0L,
-            Ack.MAX_DELAY.toMillis(), Ack.MAX_DELAY.toMillis());
+            1_577_923_200_000L, 1_577_923_200_000L);
         for (Map.Entry<Object, Long> delay : delays.entrySet()) {
             Message message = new JmsTextMessage("text");
             message.setObjectProperty("AMQ_SCHEDULED_DELAY", delay.getKey());
@@ -185,7 +184,7 @@ class MessageMappingTest {
 
     @ParameterizedTest
     @CsvSource({"AMQ_SCHEDULED_CRON,0 * * * *", "AMQ_SCHEDULED_PERIOD,1000", "AMQ_SCHEDULED_REPEAT,-1", "AMQ_SCHEDULED_DELAY,soon",
-        "AMQ_SCHEDULED_DELAY,1.5", "AMQ_SCHEDULED_DELAY,9223372036854775807"})
+        "AMQ_SCHEDULED_DELAY,1.5", "AMQ_SCHEDULED_DELAY,1799444027000", "AMQ_SCHEDULED_DELAY,9223372036854775807"})
     void refusesTheSchedulingOfActiveMqClassicThatItCannotDo(String name, String value) throws Exception {
         Message message = new JmsTextMessage("text");
         message.setStringProperty(name, value);
