@@ -8,6 +8,7 @@ import dev.lockstep.testing.StepRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -27,39 +28,72 @@ final class Scenario {
 
     private final String run = UUID.randomUUID().toString().substring(0, 8);
     private final Http http;
-    private final String partitionId;
-    private final String lease;
-    private final String deadLetter;
-    private final String deadPartitionId;
-    private final String streamQuery;
-    private final String pause;
-    private final String step;
+    private String partitionId = PARTITION_ID;
+    private String lease = LEASE;
+    private String deadLetter = DEAD_LETTER;
+    private String deadPartitionId = DEAD_PARTITION_ID;
+    private String streamQuery = STREAM_QUERY;
+    private String pause = "44";
+    private String step = STEP_ID;
 
     Scenario(Http http) {
+        this(http, words -> true);
+    }
+
+    /** Creates only what one example mentions in its path or its body. */
+    Scenario(Http http, String example) {
+        this(http, words -> Pattern.compile("\\b(" + words + ")\\b").matcher(example).find());
+    }
+
+    private Scenario(Http http, Predicate<String> mentions) {
         this.http = http;
+        if (mentions.test("invoices|43|44|" + DEAD_LETTER)) {
+            createInvoices();
+        }
+        if (mentions.test("kv")) {
+            post("/api/v1/kv", List.of(Map.of("op", "put", "ns", named("orders"), "key", "order-7", "value", "new", "ttlSeconds", 600)));
+        }
+        if (mentions.test("(timers|schedules)/reminders")) {
+            createReminders();
+        }
+        if (mentions.test("orders|42|" + LEASE)) {
+            createOrders();
+        }
+        if (mentions.test("streams")) {
+            streamQuery = checked(http.post("/streams/v1/queries", Map.of("name", named("orders"), "source_queue", named("orders"),
+                "config_hash", "1"))).get("query_id").asText();
+        }
+        if (mentions.test("v1/steps")) {
+            post("/api/v1/system/steps", Map.of("enabled", true));
+            post("/api/v1/transaction", new StepRequest().push(named("receipts"), "Default", "receipt", 1));
+            step = checked(http.get("/api/v1/steps?limit=1")).at("/steps/0/id").asText();
+        }
+    }
+
+    private void createInvoices() {
         push("invoices", "customer-123", "invoice-7");
         JsonNode dead = pop("invoices");
         post("/api/v1/ack", Map.of("transactionId", named("invoice-7"), "partitionId", dead.get("partitionId").asText(), "consumerGroup",
             named("billing"), "leaseId", dead.get("leaseId").asText(), "status", "dlq", "error", "no such customer"));
         deadPartitionId = dead.get("partitionId").asText();
         deadLetter = http.get("/api/v1/dlq?queue=" + named("invoices")).json().at("/messages/0/id").asText();
-        post("/api/v1/kv", List.of(Map.of("op", "put", "ns", named("orders"), "key", "order-7", "value", "new", "ttlSeconds", 600)));
+        checked(http.get("/api/v1/pop/queue/" + named("invoices") + "?subscriptionMode=all&autoAck=true&consumerGroup=positions"));
+        pause = checked(http.post("/api/v1/pauses", Map.of("queue", named("invoices"), "partition", "customer-123"))).get("id").asText();
+    }
+
+    private void createReminders() {
         post("/api/v1/timers", List.of(Map.of("op", "schedule", "queue", named("reminders"), "timerKey", "order-7", "delayMs", 600_000,
             "txn", "t", "payload", "MQ==")));
         checked(http.put("/api/v1/schedules/" + named("reminders"), Map.of("everySeconds", 86_400, "queue", named("reminders"), "payload", 1,
             "from", "2999-01-01T00:00:00Z")));
-        checked(http.get("/api/v1/pop/queue/" + named("invoices") + "?subscriptionMode=all&autoAck=true&consumerGroup=positions"));
+    }
+
+    private void createOrders() {
         push("orders", "customer-123", "order-7-paid");
         JsonNode popped = pop("orders");
         partitionId = popped.get("partitionId").asText();
         lease = popped.get("leaseId").asText();
         push("orders", "Default", "order-6-paid");
-        streamQuery = checked(http.post("/streams/v1/queries", Map.of("name", named("orders"), "source_queue", named("orders"), "config_hash", "1")))
-            .get("query_id").asText();
-        post("/api/v1/system/steps", Map.of("enabled", true));
-        post("/api/v1/transaction", new StepRequest().push(named("receipts"), "Default", "receipt", 1));
-        step = checked(http.get("/api/v1/steps?limit=1")).at("/steps/0/id").asText();
-        pause = checked(http.post("/api/v1/pauses", Map.of("queue", named("invoices"), "partition", "customer-123"))).get("id").asText();
     }
 
     /** Returns an example with the scenario's names and ids. */
