@@ -15,7 +15,7 @@ import java.util.UUID;
  *     will get
  * @param traceId shown to consumers, or null
  * @param headers at most 64, of 8,192 bytes together. A name has 1 to 64 of {@code a-z 0-9 . _ -} and does not begin with {@code queen-}
- * @param delay before the message takes its place in the partition, 0 to {@link #MAX_DELAY}
+ * @param delay before the message takes its place in the partition, 0 to 50 years
  * @param priority 0 to 9; a work queue delivers a higher one first
  * @param ttl from the push until the message expires, 1 ms to {@link Ack#MAX_DELAY}; null for never
  */
@@ -25,8 +25,6 @@ public record Push(String queue, String partition, String transactionId, UUID tr
     public static final String DEFAULT_PARTITION = "Default";
     /** The priority of messages that name none. */
     public static final int DEFAULT_PRIORITY = 4;
-    /** The longest delay, 50 years. A longer one is probably a time in milliseconds since 1970. */
-    public static final Duration MAX_DELAY = Duration.ofDays(18_263);
 
     public Push {
         partition = partition == null || partition.isEmpty() ? DEFAULT_PARTITION : partition;

@@ -1,5 +1,6 @@
 package dev.lockstep.ack;
 
+import dev.lockstep.internal.Delays;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.FailureLog;
 import dev.lockstep.platform.error.Refusal;
@@ -9,7 +10,6 @@ import dev.lockstep.platform.json.JsonValue;
 import dev.lockstep.platform.json.JsonValue.Kind;
 import dev.lockstep.platform.json.KnownNames;
 import dev.lockstep.step.Ack;
-import dev.lockstep.step.Push;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,7 +103,7 @@ public final class AckParser {
 
     /** Warns of a delay that a push would be refused for. It may be null. */
     public static void warnOfLongDelay(Duration delay) {
-        if (delay != null && delay.compareTo(Push.MAX_DELAY) > 0) {
+        if (delay != null && delay.compareTo(Delays.PLAUSIBLE) > 0) {
             Warnings.addOrLog("delayMs is more than 50 years, and the message waits so long; a retry's delay counts from now, not from 1970");
         }
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.push;
 
+import dev.lockstep.internal.Delays;
 import dev.lockstep.message.MemberHeader;
 import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.platform.Names;
@@ -37,7 +38,7 @@ public final class PushItemParser {
 
     /** @param onFailure the code for a message that is invalid */
     public PushItemParser(ErrorCode onFailure) {
-        this(onFailure, Push.MAX_DELAY);
+        this(onFailure, Delays.PLAUSIBLE);
     }
 
     /** @param maxDelay the longest delay that it accepts */

@@ -1,6 +1,7 @@
 package dev.lockstep.spring;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.internal.Delays;
 import dev.lockstep.internal.WireText;
 import dev.lockstep.step.Bundle;
 import dev.lockstep.step.Json;
@@ -44,7 +45,7 @@ final class PushLimits {
         checkMessage(message.queue(), message.partition(), message.transactionId(), message.payload(), message.headers());
         JsonNode options = StepBody.of(new Step().push(message)).at("/operations/0");
         checkRange(options, "priority", 0, 9);
-        checkRange(options, "delayMs", 0, Push.MAX_DELAY.toMillis());
+        checkRange(options, "delayMs", 0, Delays.PLAUSIBLE.toMillis());
         checkRange(options, "ttlMs", 1, MILLIS);
     }
 

@@ -125,8 +125,8 @@ class MistakenInputIT extends SqlCase {
     @Test
     void aTimeIsNoDelayOfAPush() {
         assertEquals(400, queue.tryPush(1, "delayMs", A_TIME));
-        assertEquals(400, post("transaction", "{'operations':[{'type':'push','queue':'%s','payload':1,'delayMs':%d}]}", queue.name(), A_TIME)
-            .status());
+        String step = "{'operations':[{'type':'push','queue':'%s','payload':1,'delayMs':%d}]}";
+        assertEquals(400, post("transaction", step, queue.name(), A_TIME).status());
         assertEquals("22023", sql.tryPush(queue.name(), "12", null, null, "{\"delayMs\":" + A_TIME + "}"));
         assertEquals(0, delayed());
 
@@ -141,7 +141,8 @@ class MistakenInputIT extends SqlCase {
     void aRowOfTheIntakeKeepsItsLongDelay() {
         sql.run("""
             insert into lockstep.intake (queue_id, partition_name, payload, options)
-            select id, 'Default', '1', jsonb_build_object('delayMs', ?) from lockstep.queue where name = ?""", A_TIME, queue.name()).commit();
+            select id, 'Default', '1', jsonb_build_object('delayMs', ?) from lockstep.queue where name = ?""", A_TIME, queue.name())
+            .commit();
 
         assertEquals(List.of(), moved(queue).deadLetters());
         assertEquals(1, delayed());

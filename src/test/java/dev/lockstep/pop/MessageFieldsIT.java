@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.internal.Delays;
 import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.step.Ack;
-import dev.lockstep.step.Push;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
 import dev.lockstep.testing.Json;
@@ -103,7 +103,7 @@ class MessageFieldsIT {
 
     @Test
     void aDelayedMessageIsDeduplicatedAtItsPushAndTakesItsPlaceLater() {
-        JsonNode first = push(0, 1, Map.of("delayMs", Push.MAX_DELAY.toMillis()));
+        JsonNode first = push(0, 1, Map.of("delayMs", Delays.PLAUSIBLE.toMillis()));
         assertFalse(first.has("offset"));
         assertEquals(first.get("message_id"), push(0, 1, Map.of()).get("message_id"));
         assertEquals("duplicate", broker.commit(new StepRequest().push(queue, null, "m0", 0)).json().path("reason").asText());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.internal.Delays;
 import dev.lockstep.step.Json;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Timer;
@@ -65,8 +66,8 @@ class SpringRecordingIT extends OnSharedServer {
         limit("high priority", push(one -> one.priority(9)), push(one -> one.priority(10)));
         limit("low priority", push(one -> one.priority(0)), push(one -> one.priority(-1)));
         limit("negative delay", push(one -> one.delay(Duration.ZERO)), push(one -> one.delay(Duration.ofNanos(-1))));
-        limit("long delay", push(one -> one.delay(Push.MAX_DELAY)),
-            push(one -> one.delay(Push.MAX_DELAY.plusMillis(1))));
+        limit("long delay", push(one -> one.delay(Delays.PLAUSIBLE)),
+            push(one -> one.delay(Delays.PLAUSIBLE.plusMillis(1))));
         limit("time to live", push(one -> one.ttl(Duration.ofMillis(1))), push(one -> one.ttl(Duration.ofNanos(999_999))));
         limit("names", push(one -> one.partition("p".repeat(411 - queue.length()))),
             push(one -> one.partition("p".repeat(412 - queue.length()))));

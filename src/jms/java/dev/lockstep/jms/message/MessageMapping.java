@@ -1,5 +1,6 @@
 package dev.lockstep.jms.message;
 
+import dev.lockstep.internal.Delays;
 import dev.lockstep.internal.JmsQueues;
 import dev.lockstep.internal.TypedJson;
 import dev.lockstep.internal.WireText;
@@ -60,7 +61,7 @@ public final class MessageMapping {
 
         /** The same with another delay, if it is in range. */
         public Sending after(long millis) throws JMSException {
-            return new Sending(deliveryMode, priority, timeToLive, upTo(Push.MAX_DELAY.toMillis(), millis, "delivery delay"));
+            return new Sending(deliveryMode, priority, timeToLive, upTo(Delays.PLAUSIBLE.toMillis(), millis, "delivery delay"));
         }
 
         private static long upTo(long most, long value, String what) throws JMSException {

@@ -6,7 +6,7 @@ import dev.lockstep.platform.input.Destructive;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses a filter of a {@link Destructive} call that is null or empty. Its sender's variable was not set, and the call would reach further. */
+/** Refuses a filter of a {@link Destructive} call that is null or empty. Without it, the call would reach further. */
 @NullMarked
 public final class UnsetFilters {
     private UnsetFilters() {
