@@ -6,6 +6,8 @@ import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.cursor.CursorLockRepository;
 import dev.lockstep.cursor.CursorWriteRepository;
 import dev.lockstep.cursor.Cursors;
+import dev.lockstep.cursor.OpenMessageLockRepository;
+import dev.lockstep.cursor.OpenMessageLockRepository.HeldJob;
 import dev.lockstep.cursor.PartitionPage;
 import dev.lockstep.cursor.PartitionPageRepository;
 import dev.lockstep.group.GrouplessRepository;
@@ -32,6 +34,7 @@ import jakarta.persistence.LockModeType;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 
 /** Deletes queues, and later the messages and finished cursors of their partitions, which no statement can reach by then. */
 @ApplicationScoped
@@ -110,31 +113,54 @@ public class QueueDeletionRepository extends PipelineRepository {
 
     Optional<LockedQueue> lockToDelete(UUID tenant, String name) {
         lockCursors(tenant, name, LOCK_CURSORS_TO_DELETE);
-        return lockPartitions(tenant, name);
+        return lockRest(tenant, name, Optional::of);
+    }
+
+    Optional<QueueToPurge> lockToPurge(UUID tenant, String name) {
+        lockCursors(tenant, name, LOCK_CURSORS_TO_MOVE);
+        return lockRest(tenant, name, queue -> {
+            List<PageToPurge> locked = queue.pages().stream().map(this::tryCursors).takeWhile(Optional::isPresent).map(Optional::get).toList();
+            return locked.size() == queue.pages().size() ? Optional.of(new QueueToPurge(queue.id(), locked)) : Optional.empty();
+        });
     }
 
     /**
-     * Pops create cursors until the partitions are locked, and whoever holds such a cursor may be waiting for a partition. So this gives the
-     * partitions back before it waits for new cursors. It keeps the cursors that it has, which stops their consumers from creating more.
+     * Locks the partitions, and then what consumers can still hold: leased jobs, and the cursors that pops have created meanwhile. Their
+     * holder may be waiting for a partition, so this gives the partitions back before it waits for one of them. Nor does it keep a job while
+     * it waits for the partitions, because a handler that applies a step has its partition before it acks. It does keep the cursors, so no
+     * further jobs are leased, and the attempts come to an end.
      *
+     * @param tryMore locks more without waiting; empty if it cannot
+     * @return empty if there is no such queue
      * @throws ConcurrentChangeException if another transaction keeps a new cursor locked
      */
-    Optional<QueueToPurge> lockToPurge(UUID tenant, String name) {
-        lockCursors(tenant, name, LOCK_CURSORS_TO_MOVE);
+    private <T> Optional<T> lockRest(UUID tenant, String name, Function<LockedQueue, Optional<T>> tryMore) {
         while (true) {
             run(pipeline -> pipeline.command("savepoint lockstep_purge"));
             Optional<LockedQueue> queue = lockPartitions(tenant, name);
-            List<PartitionPage> pages = queue.map(LockedQueue::pages).orElse(List.of());
-            List<PageToPurge> locked = pages.stream().map(this::tryCursors).takeWhile(Optional::isPresent).map(Optional::get).toList();
-            if (locked.size() == pages.size()) {
+            Optional<HeldJob> held = queue.flatMap(this::tryJobs);
+            Optional<T> locked = held.isEmpty() ? queue.flatMap(tryMore) : Optional.empty();
+            if (queue.isEmpty() || locked.isPresent()) {
                 run(pipeline -> pipeline.command("release savepoint lockstep_purge"));
-                return queue.map(found -> new QueueToPurge(found.id(), locked));
+                return locked;
             }
             Pipeline back = new Pipeline();
             back.command("rollback to savepoint lockstep_purge");
             back.command("release savepoint lockstep_purge");
             lockNewCursors(back, tenant, name);
+            held.ifPresent(job -> run(pipeline -> OpenMessageLockRepository.awaitFree(pipeline, job)));
         }
+    }
+
+    /** Returns a leased job that could not be locked; empty if all are locked now. */
+    private Optional<HeldJob> tryJobs(LockedQueue queue) {
+        for (PartitionPage page : queue.pages()) {
+            Optional<HeldJob> held = runAlone(pipeline -> OpenMessageLockRepository.tryLock(pipeline, page.ids())).first();
+            if (held.isPresent()) {
+                return held;
+            }
+        }
+        return Optional.empty();
     }
 
     private void lockCursors(UUID tenant, String name, String lock) {
@@ -167,7 +193,7 @@ public class QueueDeletionRepository extends PipelineRepository {
         if (select(TRY_QUEUE, row -> true, tenant, name).count() == 0) {
             rest.command("rollback to savepoint lockstep_partitions");
         }
-        rest.command("release savepoint lockstep_partitions");
+        // the savepoint stays: whoever waits for a lock of a released one waits for the whole transaction, even after a rollback
         Rows<Long> queue = rest.query(LOCK_QUEUE, row -> row.getLong("id"), tenant, name);
         List<PartitionPage> pages = lockAll(rest, tenant, name, LOCK_PARTITIONS);
         return queue.first().map(id -> new LockedQueue(id, pages));

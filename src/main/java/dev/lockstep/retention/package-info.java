@@ -21,7 +21,8 @@
  * that waits for it. Cursors are moved only if nothing locks them. So no transaction ever waits for two locks.
  *
  * <p>The deletion of a queue locks cursors by (partition id, group), then the queue and its partitions by id. While the queue is
- * free, it waits for the partitions first, because their holders may need the queue for a foreign key. Ids
+ * free, it waits for the partitions first, because their holders may need the queue for a foreign key. It never waits for a leased job
+ * of a work queue while it has the partitions, or the other way round. Ids
  * of partitions are never used again, so the messages and finished cursors of a deleted queue can be deleted later, in small transactions.
  */
 package dev.lockstep.retention;
