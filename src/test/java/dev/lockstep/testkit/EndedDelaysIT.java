@@ -118,6 +118,19 @@ class EndedDelaysIT extends OnTestedServer {
     }
 
     @Test
+    void endsADelayThatTheConsumerDeclaresAgainAfterAReset() {
+        TestQueue queue = new TestQueue();
+        client.configure(queue.name(), Map.of("delayedProcessing", 3600));
+        tested.reset(queue.name());
+        queue.push("a");
+        Consumer consumer = consume(queue, "g");
+        try (consumer) {
+            assertEquals(1, tested.waitingAtMost(Duration.ofSeconds(30)).endDelays(queue.name()));
+            assertEquals(List.of("a"), calls);
+        }
+    }
+
+    @Test
     void aQueueKeepsItsDelayIfNobodyConsumes() {
         TestQueue queue = new TestQueue("delayedProcessing", 3600);
         Json options = client.options(queue.name()).orElseThrow();

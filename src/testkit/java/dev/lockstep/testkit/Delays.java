@@ -92,8 +92,9 @@ record Delays(TestedLockstep server, String queue) {
     private void passOwnDelay(long delay, long window) {
         boolean wasUnread = isUnread();
         List<Standing> present = unsettled();
+        long lowered = Math.min(delay, 1);
         try {
-            configure(Math.min(delay, 1), 0);
+            configure(lowered, 0);
             if (wasUnread) {
                 server.await("a running consumer of " + queue).until(() -> !isUnread());
                 present = unsettled();
@@ -101,7 +102,7 @@ record Delays(TestedLockstep server, String queue) {
             Set<List<String>> blocked = new HashSet<>();
             for (Standing message : present) {
                 List<String> cursor = List.of(message.partitionId(), message.group());
-                if (!blocked.contains(cursor) && awaitAttempt(message).filter(Standing::isInOrder).isPresent()) {
+                if (!blocked.contains(cursor) && awaitAttempt(message, lowered).filter(Standing::isInOrder).isPresent()) {
                     blocked.add(cursor);
                 }
             }
@@ -121,9 +122,20 @@ record Delays(TestedLockstep server, String queue) {
     }
 
     /** Waits until the message is settled, which gives an empty result, or is in a back-off. */
-    private Optional<Standing> awaitAttempt(Standing message) {
+    private Optional<Standing> awaitAttempt(Standing message, long lowered) {
         return server.await("a running consumer of the group " + message.group() + " to process the messages of " + queue)
-            .until(() -> reread(message), now -> now.map(unsettled -> unsettled.is("retrying") && unsettled.isHeld()).orElse(true));
+            .until(() -> {
+                keepLowered(lowered);
+                return reread(message);
+            }, now -> now.map(unsettled -> unsettled.is("retrying") && unsettled.isHeld()).orElse(true));
+    }
+
+    /** After a reset the queue is a new one, so its consumer declares it again, with its delay. */
+    private void keepLowered(long delay) {
+        JsonNode options = server.get(path() + "?limit=1").path("options");
+        if (options.path(DELAY).asLong() != delay || options.path(WINDOW).asLong() != 0) {
+            configure(delay, 0);
+        }
     }
 
     /** Empty if the group is done with the message. */
