@@ -8,6 +8,7 @@ import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.job.PeriodicJob;
 import dev.lockstep.platform.job.PeriodicJob.Run;
+import dev.lockstep.platform.json.BackgroundMemory;
 import dev.lockstep.platform.maintenance.Switch;
 import dev.lockstep.platform.maintenance.Switches;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -109,7 +110,8 @@ public class BufferedMessageJob implements PeriodicJob, DueMessages.Source<Buffe
 
     @Override
     public boolean append(List<Destination> due) {
-        return transactions.retry(() -> service.storeNext(due.get(0).tenant(), due.stream().map(Destination::partition).toList()));
+        List<PartitionName> partitions = due.stream().map(Destination::partition).toList();
+        return BackgroundMemory.forJob(memory -> transactions.retry(() -> service.storeNext(due.get(0).tenant(), partitions, memory)));
     }
 
     @Override

@@ -6,8 +6,10 @@ import dev.lockstep.message.NewMessage;
 import dev.lockstep.message.PartitionName;
 import dev.lockstep.message.PushState;
 import dev.lockstep.platform.database.ConcurrentChangeException;
+import dev.lockstep.platform.database.PayloadRows;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.json.ReadMemory;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
@@ -32,15 +34,15 @@ public class BufferedMessageService {
     private BufferedMessageRepository buffered;
 
     /** Stores the first messages of some partitions. False if none is left, during push maintenance, or while another node stores some. */
-    public boolean storeNext(UUID tenant, List<PartitionName> partitions) {
+    public boolean storeNext(UUID tenant, List<PartitionName> partitions, ReadMemory memory) {
         Pipeline pipeline = new Pipeline();
         pipeline.endIfFrozen();
         Rows<Boolean> token = buffered.takeToken(pipeline);
-        Rows<Buffered> next = buffered.next(pipeline, tenant, partitions);
+        PayloadRows<Buffered> next = buffered.next(pipeline, tenant, partitions, memory);
         buffered.run(pipeline);
-        List<Buffered> batch = next.list();
         boolean mayStore = token.first().map(isMaintenance -> !isMaintenance).orElse(false);
-        if (!mayStore || batch.isEmpty()) {
+        List<Buffered> batch = mayStore ? next.read(buffered) : List.of();
+        if (batch.isEmpty()) {
             return false;
         }
         List<NewMessage> pushed = batch.stream().map(Buffered::message).toList();

@@ -13,6 +13,7 @@ import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.job.ClockedJob;
 import dev.lockstep.platform.job.PeriodicJob.Run;
 import dev.lockstep.platform.job.Polled;
+import dev.lockstep.platform.json.BackgroundMemory;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
@@ -161,7 +162,7 @@ public class DelayedMessageJob implements ClockedJob, Polled, DueMessages.Source
     public boolean append(List<Upcoming> due) {
         List<PartitionName> names = due.stream().filter(one -> !skippedUntil.containsKey(one.partitionId())).map(Upcoming::name).toList();
         if (!names.isEmpty()) {
-            transactions.retry(() -> service.append(due.get(0).tenant(), names));
+            BackgroundMemory.forJob(memory -> transactions.retry(() -> service.append(due.get(0).tenant(), names, memory)));
         }
         return true;
     }

@@ -6,6 +6,7 @@ import dev.lockstep.message.MessageRepository;
 import dev.lockstep.message.PartitionName;
 import dev.lockstep.message.PushState;
 import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.json.ReadMemory;
 import dev.lockstep.platform.wake.AfterCommit;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -39,11 +40,11 @@ public class DelayedMessageService {
     private AfterCommit afterCommit;
 
     /** Appends the first due messages of these partitions, and returns their number. Does nothing if one of the partitions is gone. */
-    public int append(UUID tenant, List<PartitionName> partitions) {
+    public int append(UUID tenant, List<PartitionName> partitions, ReadMemory memory) {
         Pipeline locking = new Pipeline();
         locking.waitAtMost(LOCK_WAIT);
         PushState locked = messages.lockExisting(locking, tenant, partitions);
-        List<DelayedMessageRepository.Due> due = delayed.due(locked);
+        List<DelayedMessageRepository.Due> due = delayed.due(locked, memory);
         Pipeline writing = new Pipeline();
         appends.write(writing, Origin.DELAY, tenant, List.of(due.stream().map(DelayedMessageRepository.Due::message).toList()), locked);
         delayed.delete(writing, due);

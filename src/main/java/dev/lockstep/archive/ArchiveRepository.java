@@ -85,16 +85,15 @@ public class ArchiveRepository extends PipelineRepository {
             asked.and("(archived_at, id) < (?, ?)", WireTime.read("after", parts[0]), Long.valueOf(parts[1]));
         }
         List<Found> found = PayloadRows.read(this, Pipeline.ofSearches(), PAGE.formatted(asked.sql()), PayloadRows.MESSAGE,
-            row -> new Found(entry(row, tenant), row.getBoolean("has_more")),
+            (row, payload) -> new Found(entry(row, payload.text(), tenant), row.getBoolean("has_more")),
             asked.between(List.of(tenant), limit + 1, Page.PAYLOAD_BYTES, limit));
         return new ArchivePage(found.stream().map(Found::entry).toList(), found.stream().reduce((earlier, last) -> last)
             .filter(Found::hasMore).map(last -> last.entry().archivedAt() + "/" + last.entry().id()).orElse(null));
     }
 
-    private ArchiveEntry entry(ResultSet row, UUID tenant) throws SQLException {
+    private ArchiveEntry entry(ResultSet row, String stored, UUID tenant) throws SQLException {
         PayloadCipher.Place place = new PayloadCipher.Place(tenant, row.getString("queue_name"), row.getString("partition_name"),
             Columns.uuid(row, "message_id"));
-        String stored = row.getString("payload");
         return new ArchiveEntry(row.getString("id"), place.queue(), place.partition(), row.getLong("message_offset"),
             row.getString("consumer_group"), place.messageId(), row.getString("transaction_id"),
             row.getBoolean("encrypted") ? cipher.decryptJson(stored, place) : stored, row.getString("headers"),

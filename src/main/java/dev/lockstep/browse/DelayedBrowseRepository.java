@@ -136,15 +136,15 @@ public class DelayedBrowseRepository extends PipelineRepository {
     }
 
     private DelayedList read(Queue queue, String page, @Nullable Object... values) {
-        List<Row> rows = PayloadRows.read(this, new Pipeline(), page + SHOWN, MessageRowRepository.BYTES, row -> row(queue, row), values);
+        List<Row> rows = PayloadRows.read(this, new Pipeline(), page + SHOWN, MessageRowRepository.BYTES,
+            (row, payload) -> row(queue, row, payload.text()), values);
         return new DelayedList(rows.stream().map(Row::view).toList(), rows.isEmpty() ? null : rows.get(rows.size() - 1).next());
     }
 
-    private Row row(Queue queue, ResultSet row) throws SQLException {
+    private Row row(Queue queue, ResultSet row, String stored) throws SQLException {
         UUID id = Columns.uuid(row, "message_id");
         Instant dueAt = Columns.instant(row, "due_at");
         String partition = row.getString("partition");
-        String stored = row.getString("payload");
         String payload = !row.getBoolean("encrypted") ? stored
             : cipher.decryptJson(stored, new PayloadCipher.Place(queue.tenant(), queue.name(), partition, id));
         DelayedView view = new DelayedView(id, partition, row.getString("partition_id"), row.getString("transaction_id"),

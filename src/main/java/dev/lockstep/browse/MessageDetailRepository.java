@@ -84,8 +84,8 @@ public class MessageDetailRepository extends PipelineRepository {
     /** Empty if the message does not exist. Without an offset it is the newest message with the transactionId */
     Optional<MessageDetail> detail(UUID tenant, long partitionId, String transactionId, @Nullable Long offset) {
         return PayloadRows.read(this, Pipeline.ofSearches(), MESSAGE, MessageRowRepository.BYTES,
-            row -> messages.read(row, tenant, WireTime::micros), tenant, transactionId, partitionId, offset).stream().findFirst()
-            .map(row -> detail(row, partitionId));
+            (row, payload) -> messages.read(row, payload, tenant, WireTime::micros), tenant, transactionId, partitionId, offset).stream()
+            .findFirst().map(row -> detail(row, partitionId));
     }
 
     private MessageDetail detail(Row message, long partitionId) {

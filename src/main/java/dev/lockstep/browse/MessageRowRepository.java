@@ -7,6 +7,7 @@ import dev.lockstep.group.SharedCursors;
 import dev.lockstep.message.CancellationRepository;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.PayloadRows;
+import dev.lockstep.platform.database.ReservedPayload;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.security.PayloadCipher;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -54,7 +55,7 @@ public class MessageRowRepository {
     record Row(MessageView view, long queueId, MessageStatus.Progress progress) {
     }
 
-    Row read(ResultSet row, UUID tenant, Function<Instant, String> createdAt) throws SQLException {
+    Row read(ResultSet row, ReservedPayload reserved, UUID tenant, Function<Instant, String> createdAt) throws SQLException {
         Instant leasedUntil = Columns.instant(row, "leased_until");
         MessageStatus.Progress progress = new MessageStatus.Progress(row.getBoolean("dead"), row.getInt("groups"), row.getInt("consumed"),
             row.getBoolean("queue_mode"), row.getBoolean("queue_mode_consumed"), leasedUntil != null, row.getBoolean("queue_mode_leased"));
@@ -66,7 +67,7 @@ public class MessageRowRepository {
         long offset = row.getLong("message_offset");
         String queue = row.getString("queue");
         String partition = row.getString("partition");
-        String stored = row.getString("payload");
+        String stored = reserved.textOrNull();
         boolean encrypted = row.getBoolean("encrypted");
         String payload = stored == null || !encrypted ? stored
             : cipher.decryptJson(stored, new PayloadCipher.Place(tenant, queue, partition, id));

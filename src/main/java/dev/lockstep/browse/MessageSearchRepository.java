@@ -101,7 +101,7 @@ public class MessageSearchRepository extends PipelineRepository {
     /** The messages that a search has found, the newest first. */
     List<MessageView> show(UUID tenant, List<Looked> found) {
         return PayloadRows.read(this, Pipeline.ofSearches(), CHOSEN + MessageBrowseRepository.SHOWN, MessageRowRepository.BYTES,
-            row -> messages.read(row, tenant, WireTime::millis),
+            (row, payload) -> messages.read(row, payload, tenant, WireTime::millis),
             SqlArray.bigints(found, Looked::partitionId), SqlArray.bigints(found, Looked::offset), Page.PAYLOAD_BYTES).stream()
             .map(Row::view).toList();
     }

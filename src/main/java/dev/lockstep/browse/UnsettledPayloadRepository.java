@@ -7,6 +7,7 @@ import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.PayloadRows;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.ReservedPayload;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.rest.Page;
 import dev.lockstep.platform.security.PayloadCipher;
@@ -50,11 +51,12 @@ public class UnsettledPayloadRepository extends PipelineRepository {
         SqlArray partitions = SqlArray.bigints(page, one -> Long.valueOf(one.partitionId()));
         SqlArray offsets = SqlArray.bigints(page, DeliveryStatus::offset);
         return PayloadRows.read(this, new Pipeline(), PAYLOADS, "coalesce(octet_length(payload), 0)",
-            row -> read(queue, page.get(row.getInt("place") - 1), row), Page.PAYLOAD_BYTES, partitions, offsets, MAX_PAYLOAD_BYTES);
+            (row, payload) -> read(queue, page.get(row.getInt("place") - 1), row, payload),
+            Page.PAYLOAD_BYTES, partitions, offsets, MAX_PAYLOAD_BYTES);
     }
 
-    private UnsettledMessage read(Queue queue, DeliveryStatus status, ResultSet row) throws SQLException {
-        String stored = row.getString("payload");
+    private UnsettledMessage read(Queue queue, DeliveryStatus status, ResultSet row, ReservedPayload payload) throws SQLException {
+        String stored = payload.textOrNull();
         return new UnsettledMessage(status, stored == null || !row.getBoolean("encrypted") ? stored : cipher.decryptJson(stored,
             new PayloadCipher.Place(queue.tenant(), queue.name(), status.partition(), Columns.uuid(row, "message_id"))));
     }

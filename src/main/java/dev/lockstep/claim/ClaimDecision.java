@@ -228,6 +228,19 @@ public final class ClaimDecision {
         }
     }
 
+    /** Reserves the memory for all that a handler claims. If that is refused, it gets one message, or as many as need no reservation. */
+    void fitRunIntoMemory() {
+        MessageMemory memory = request.memory();
+        long unreserved = MessageMemory.LARGE - 1;
+        if (shared != null && memory.isOfHandler() && request().batch() > 1) {
+            // a large job comes alone, and has its own reservation
+            long run = Math.min(bytes, MAX_BATCHED_BYTES);
+            bytes = memory.admitsRun(run) ? run : unreserved;
+        }
+        claims.replaceAll(claim -> claim.messages() == 1 || memory.admitsRun(claim.candidate().bytes(claim.messages())) ? claim
+            : claim.first(Math.max(1, unreserved / claim.candidate().bytes(1))));
+    }
+
     /** Says what the messages of the shared partition count for. */
     public void countFor(Limits.Key key) {
         sharedLimit = key;

@@ -7,6 +7,7 @@ import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.ConcurrentChangeException;
 import dev.lockstep.platform.database.PayloadRows;
 import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.database.ReservedPayload;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.security.PayloadCipher;
@@ -72,27 +73,29 @@ public class ClaimedMessageRepository {
      * chosen, which happens to the first pop of a group: that has no cursor to lock.
      */
     Rows<MessageRow> read(Pipeline pipeline, Claims claims) {
-        return pipeline.query(OF_RANGES, row -> {
+        return pipeline.query(OF_RANGES, PayloadRows.ofClaim((row, stored) -> {
             if (CancellationRepository.NO_GROUP.equals(row.getString("only_group"))) {
                 throw new ConcurrentChangeException("a message was cancelled while it was being claimed");
             }
             long partitionId = row.getLong("partition_id");
-            return message(row, row.getLong("ttl"), (id, payload) -> cipher.decryptForConsumer(payload, claims.place(partitionId, id)));
-        }, claims.batches());
+            return message(row, stored, row.getLong("ttl"),
+                (id, payload) -> cipher.decryptForConsumer(payload, claims.place(partitionId, id)));
+        }), claims.batches());
     }
 
     /** Adds the statement that reads single messages. */
     public Rows<MessageRow> read(Pipeline pipeline, Candidate partition, List<Long> offsets) {
-        return offsets.isEmpty() ? Rows.none() : pipeline.query(OF_OFFSETS, row -> message(row, row.getLong("ttl"), (id, payload) ->
-                cipher.decryptForConsumer(payload, new Place(partition.tenant(), partition.queue(), partition.partition(), id))),
+        return offsets.isEmpty() ? Rows.none() : pipeline.query(OF_OFFSETS,
+            PayloadRows.ofClaim((row, stored) -> message(row, stored, row.getLong("ttl"), (id, payload) ->
+                cipher.decryptForConsumer(payload, new Place(partition.tenant(), partition.queue(), partition.partition(), id)))),
             SqlArray.bigints(offsets), partition.partitionId());
     }
 
     /** @param decrypt for the payload of an encrypted message, by its id */
-    public static MessageRow message(ResultSet row, long ttlMillis, BiFunction<UUID, String, Optional<String>> decrypt)
-            throws SQLException {
+    public static MessageRow message(ResultSet row, ReservedPayload payload, long ttlMillis,
+                                     BiFunction<UUID, String, Optional<String>> decrypt) throws SQLException {
         UUID id = Columns.uuid(row, "message_id");
-        String stored = row.getString("payload");
+        String stored = payload.text();
         return new MessageRow(row.getLong("partition_id"), row.getLong("message_offset"), id, row.getString("transaction_id"),
             row.getBoolean("encrypted") ? decrypt.apply(id, stored).orElse(null) : stored, Columns.instant(row, "created_at"),
             AttributesRepository.read(row), ttlMillis);

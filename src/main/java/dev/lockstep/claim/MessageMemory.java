@@ -4,15 +4,22 @@ import dev.lockstep.platform.json.CallMemory;
 import dev.lockstep.platform.json.HandlerMemory;
 import dev.lockstep.platform.json.HandlerMemory.Refused;
 import dev.lockstep.platform.json.HandlerMemory.Reserved;
+import dev.lockstep.platform.json.RunMemory;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The {@link HandlerMemory} of one claim of a handler. A large message is claimed alone, and only with its memory, which it keeps until it
- * is settled or released.
+ * The memory of one claim of a handler. A large message is claimed alone, and only with its {@link HandlerMemory}. Smaller ones that are
+ * large together need {@link RunMemory}. A claim keeps its memory until all its messages are settled or released, because each refers to
+ * the others.
  */
 @NullMarked
 public final class MessageMemory {
@@ -27,6 +34,9 @@ public final class MessageMemory {
     private final boolean isPrefetch;
     private volatile Optional<HandlerMemory.Answer> answer = Optional.empty();
     private volatile long askedBytes;
+    private final AtomicLong runBytes = new AtomicLong();
+    /** The offsets of the messages that still need the memory. Empty for a claim that has none. */
+    private volatile Optional<Set<Long>> held = Optional.empty();
 
     /** A claim that prefetches gets no large message. */
     public MessageMemory(Object handler, boolean isPrefetch) {
@@ -57,6 +67,24 @@ public final class MessageMemory {
         return retryIn().isEmpty();
     }
 
+    /** Whether the claim may read several messages with so many bytes in all. If they are large together, this reserves the memory. */
+    boolean admitsRun(long bytes) {
+        if (!isLarge(bytes)) {
+            return true;
+        }
+        shrinkRun(0);
+        boolean isTaken = RunMemory.OF_NODE.take(bytes);
+        runBytes.addAndGet(isTaken ? bytes : 0);
+        return isTaken;
+    }
+
+    private void shrinkRun(long most) {
+        long spare = runBytes.getAndAccumulate(most, Math::min) - most;
+        if (spare > 0) {
+            RunMemory.OF_NODE.give(spare);
+        }
+    }
+
     /** Whether the claim has asked for the memory of a message. */
     public boolean hasAsked() {
         return answer.isPresent();
@@ -67,12 +95,12 @@ public final class MessageMemory {
         return answer.filter(Refused.class::isInstance).map(Refused.class::cast).map(Refused::retryIn);
     }
 
-    /** Runs the claim, and releases the memory unless that has messages. */
-    public <T> T during(Supplier<T> claim, Predicate<T> hasMessages) {
+    /** Runs the claim, and keeps only the memory that its messages need. */
+    public <T> T during(Supplier<T> claim, Function<T, List<PoppedMessage>> messages) {
         boolean keeps = false;
         try {
             T claimed = claim.get();
-            keeps = hasMessages.test(claimed);
+            keeps = (hasAsked() || runBytes.get() > 0) && keepFor(messages.apply(claimed));
             return claimed;
         } finally {
             if (!keeps) {
@@ -81,8 +109,30 @@ public final class MessageMemory {
         }
     }
 
-    /** Ends the reservation if there is one. This is idempotent. */
-    public void release() {
+    /** A run was reserved by the most that it could have. */
+    private boolean keepFor(List<PoppedMessage> messages) {
+        long bytes = messages.stream().mapToLong(MessageMemory::bytesOf).sum();
+        shrinkRun(messages.size() > 1 && isLarge(bytes) ? bytes : 0);
+        Set<Long> offsets = ConcurrentHashMap.newKeySet();
+        messages.forEach(message -> offsets.add(message.offset()));
+        held = Optional.of(offsets);
+        return !offsets.isEmpty();
+    }
+
+    private static long bytesOf(PoppedMessage message) {
+        return (long) message.data().length() + message.transactionId().length() + Objects.toString(message.headers(), "").length()
+            + Candidate.BYTES_PER_MESSAGE;
+    }
+
+    /** Ends the reservation if this was the last message that needed it. This is idempotent. */
+    public void release(long offset) {
+        if (held.filter(offsets -> offsets.remove(offset) && offsets.isEmpty()).isPresent()) {
+            release();
+        }
+    }
+
+    private void release() {
+        shrinkRun(0);
         answer.filter(Reserved.class::isInstance).map(Reserved.class::cast).ifPresent(HandlerMemory.OF_NODE::release);
     }
 }

@@ -59,7 +59,6 @@ public class PopRepository extends PipelineRepository {
      * @param together whether the pops wait for locks no longer than a moment
      */
     public List<Delivery> claim(List<ClaimDecision> decisions, boolean together) {
-        decisions.forEach(this::fitIntoMemory);
         Map<Limits.Key, Allowance> allowances = limit(decisions, together);
         Claims claims = Claims.of(decisions);
         Pipeline pipeline = new Pipeline();
@@ -87,6 +86,7 @@ public class PopRepository extends PipelineRepository {
             List.copyOf(decision.claims()).forEach(claim -> runAlone(pipeline -> messages.firstLarge(pipeline, claim)).first()
                 .ifPresent(large -> decision.fitIntoMemory(claim, large.offset(), large.bytes())));
         }
+        decision.fitRunIntoMemory();
     }
 
     /** A claim may lose its messages to another pop, to retention or to a missing key. Its limit is still locked, so nobody knows. */

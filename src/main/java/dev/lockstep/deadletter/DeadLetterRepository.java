@@ -14,7 +14,7 @@ import dev.lockstep.platform.database.Newest;
 import dev.lockstep.platform.database.PayloadRows;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
-import dev.lockstep.platform.database.RowReader;
+import dev.lockstep.platform.database.ReservedPayload;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.error.ErrorCode;
@@ -264,8 +264,7 @@ public class DeadLetterRepository extends PipelineRepository {
     }
 
     /** Empty if no key opens it. The envelope of a timer that was not decrypted when it failed may hold any bytes. */
-    private Optional<String> payload(ResultSet row) throws SQLException {
-        String stored = row.getString("payload");
+    private Optional<String> payload(ResultSet row, String stored) throws SQLException {
         return !row.getBoolean("encrypted") ? Optional.of(stored) : cipher.decrypt(stored, place(row)).map(TimerPayload::ofDeadLetter);
     }
 
@@ -275,8 +274,9 @@ public class DeadLetterRepository extends PipelineRepository {
             Columns.uuid(row, "message_id"));
     }
 
-    private DeadLetterView view(ResultSet row) throws SQLException {
-        String payload = payload(row).orElse(row.getString("payload"));
+    private DeadLetterView view(ResultSet row, ReservedPayload reserved) throws SQLException {
+        String stored = reserved.text();
+        String payload = payload(row, stored).orElse(stored);
         return new DeadLetterView(Columns.uuid(row, "id"), row.getString("queue"), row.getString("partition"),
             row.getString("partition_id"), WireTime.micros(Columns.instant(row, "message_created_at")), row.getString("consumer_group"),
             row.getLong("message_offset"), Columns.uuid(row, "message_id"), row.getString("transaction_id"), payload,
@@ -367,9 +367,10 @@ public class DeadLetterRepository extends PipelineRepository {
         return read(tenant, ids, this::stored);
     }
 
-    private Stored stored(ResultSet row) throws SQLException {
-        Optional<String> payload = payload(row);
-        String text = payload.orElse(row.getString("payload"));
+    private Stored stored(ResultSet row, ReservedPayload reserved) throws SQLException {
+        String stored = reserved.text();
+        Optional<String> payload = payload(row, stored);
+        String text = payload.orElse(stored);
         return new Stored(Columns.uuid(row, "id"), row.getString("queue"), row.getString("partition"),
             row.getString("consumer_group"), row.getString("transaction_id"), Columns.uuid(row, "trace_id"), row.getString("producer_sub"),
             text, row.getString("headers"), row.getObject("priority", Short.class), row.getString("replay_of"),
@@ -382,7 +383,7 @@ public class DeadLetterRepository extends PipelineRepository {
         return read(tenant, ids, this::view);
     }
 
-    private <T> List<T> read(UUID tenant, List<UUID> ids, RowReader<T> reader) {
+    private <T> List<T> read(UUID tenant, List<UUID> ids, ReservedPayload.Reader<T> reader) {
         return PayloadRows.read(this, new Pipeline(), BY_IDS, BYTES, reader, SqlArray.uuids(ids), tenant);
     }
 

@@ -89,8 +89,9 @@ public class EncryptionRepository extends PipelineRepository {
     /** Skips rows that are locked, or that no key decrypts. The caller must then release the thread's {@code CallMemory}. */
     void encrypt(List<UUID> ids) {
         List<UUID> locked = select(LOCK, row -> Columns.uuid(row, "id"), SqlArray.uuids(ids)).list();
-        List<Row> rows = PayloadRows.read(this, new Pipeline(), PAYLOADS, "octet_length(payload)", row -> new Row(Columns.uuid(row, "id"),
-            row.getString("payload"), row.getBoolean("encrypted"), DeadLetterRepository.place(row)), SqlArray.uuids(locked));
+        List<Row> rows = PayloadRows.read(this, new Pipeline(), PAYLOADS, "octet_length(payload)",
+            (row, payload) -> new Row(Columns.uuid(row, "id"), payload.text(), row.getBoolean("encrypted"),
+                DeadLetterRepository.place(row)), SqlArray.uuids(locked));
         run(pipeline -> rows.forEach(row -> envelope(row)
             .ifPresent(envelope -> DeadLetterWriteRepository.setEnvelope(pipeline, row.id(), envelope, row.place().partition()))));
     }

@@ -149,7 +149,7 @@ public class FetchRepository extends PipelineRepository {
     private List<PartitionRead> read(UUID tenant, List<Read> reads, List<Long> lastOffsets) {
         PartitionRead[] results = new PartitionRead[reads.size()];
         Pipeline pipeline = new Pipeline();
-        PayloadRows<Void> rows = new PayloadRows<>(pipeline, READ, PayloadRows.MESSAGE, row -> {
+        PayloadRows<Void> rows = new PayloadRows<>(pipeline, READ, PayloadRows.MESSAGE, (row, payload) -> {
             int place = row.getInt("place") - 1;
             if (results[place] == null) {
                 results[place] = new PartitionRead(Columns.longOrNull(row, "queue_id"), row.getLong("next_offset"), row.getLong("log_start"),
@@ -157,7 +157,7 @@ public class FetchRepository extends PipelineRepository {
             }
             PartitionRead found = results[place];
             if (row.getString("transaction_id") != null && !found.isCut()) {
-                message(row, tenant, reads.get(place)).ifPresentOrElse(found.messages()::add, () -> results[place] =
+                message(row, payload.text(), tenant, reads.get(place)).ifPresentOrElse(found.messages()::add, () -> results[place] =
                     new PartitionRead(found.queueId(), found.nextOffset(), found.logStart(), found.messages(), true));
             }
             return null;
@@ -173,8 +173,7 @@ public class FetchRepository extends PipelineRepository {
             Math.max(1, MAX_MESSAGES / Math.max(1, reads.size()))};
     }
 
-    private Optional<Message> message(ResultSet row, UUID tenant, Read read) throws SQLException {
-        String stored = row.getString("payload");
+    private Optional<Message> message(ResultSet row, String stored, UUID tenant, Read read) throws SQLException {
         Optional<String> payload = row.getBoolean("encrypted") ? cipher.decryptForConsumer(stored,
             new PayloadCipher.Place(tenant, read.queue(), read.partition(), Columns.uuid(row, "message_id"))) : Optional.of(stored);
         return payload.isEmpty() ? Optional.empty() : Optional.of(new Message(row.getLong("message_offset"),

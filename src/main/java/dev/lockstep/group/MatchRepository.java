@@ -4,8 +4,9 @@ import dev.lockstep.filter.MessageFilter;
 import dev.lockstep.filter.WhereParser;
 import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.PayloadRows;
 import dev.lockstep.platform.database.PipelineRepository;
-import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.ReservedPayload;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.security.PayloadCipher;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -185,23 +186,24 @@ public class MatchRepository extends PipelineRepository {
 
         /** The run reaches {@code end}, unless the messages before it fill a page by their number or their bytes. */
         private MatchRun readPage(long end, long most, String sql, @Nullable Object... values) {
-            Rows<Judged> rows = select(sql, row -> {
+            List<Judged> rows = PayloadRows.judge(MatchRepository.this, sql, "bytes", (row, payload) -> {
                 cost += COST_OF_ROW + row.getLong("bytes");
-                return new Judged(row.getLong("message_offset"), matches(row), row.getLong("total") >= PAGE_BYTES || row.getRow() == most);
+                return new Judged(row.getLong("message_offset"), matches(row, payload),
+                    row.getLong("total") >= PAGE_BYTES || row.getRow() == most);
             }, values);
-            return new MatchRun(rows.list().stream().filter(Judged::matches).map(Judged::offset).toList(),
-                rows.list().stream().filter(Judged::fillsPage).mapToLong(last -> last.offset() + 1).findFirst().orElse(end));
+            return new MatchRun(rows.stream().filter(Judged::matches).map(Judged::offset).toList(),
+                rows.stream().filter(Judged::fillsPage).mapToLong(last -> last.offset() + 1).findFirst().orElse(end));
         }
 
         /** A dead letter that is replayed for one group goes to that group, whatever its filter says by now. */
-        private boolean matches(ResultSet row) throws SQLException {
+        private boolean matches(ResultSet row, ReservedPayload reserved) throws SQLException {
             String onlyGroup = row.getString("only_group");
             if (onlyGroup != null) {
                 return onlyGroup.equals(place.group());
             }
             Map.Entry<Instant, MessageFilter> earlier = former.isEmpty() ? null : former.higherEntry(Columns.instant(row, "pushed_at"));
             MessageFilter filter = earlier == null ? current : earlier.getValue();
-            String payload = payload(row);
+            String payload = payload(row, reserved.textOrNull());
             boolean matches = filter.matches(new MessageFilter.Subject(place.queue(), place.partition(), row.getString("transaction_id"),
                 MessageHeaders.ofText(row.getString("headers")), payload));
             if (matches && payload == null && filter.readsPayload()) {
@@ -210,8 +212,7 @@ public class MatchRepository extends PipelineRepository {
             return matches;
         }
 
-        private @Nullable String payload(ResultSet row) throws SQLException {
-            String stored = row.getString("payload");
+        private @Nullable String payload(ResultSet row, @Nullable String stored) throws SQLException {
             if (stored == null || !row.getBoolean("encrypted")) {
                 return stored;
             }

@@ -100,13 +100,13 @@ public class FastClaimRepository extends PipelineRepository {
         Long retention = version.retentionSeconds();
         Pipeline pipeline = new Pipeline();
         Supplier<DatabaseSession> beforeHandler = sessions.sessionBeforeHandler(pipeline);
-        Rows<Function<DatabaseSession, Next>> held = pipeline.call(TAKE_NEXT, row -> {
+        Rows<Function<DatabaseSession, Next>> held = pipeline.call(TAKE_NEXT, PayloadRows.ofClaim((row, stored) -> {
             if (row.getBoolean("is_large")) {
                 return session -> NotHeld.LARGE;
             }
             String partition = row.getString("partition");
             // the message does not wait, so its time to live is not needed
-            MessageRow message = ClaimedMessageRepository.message(row, 0,
+            MessageRow message = ClaimedMessageRepository.message(row, stored, 0,
                 (id, payload) -> cipher.decryptForConsumer(payload, new PayloadCipher.Place(tenant, queue, partition, id)));
             if (!message.isReadable()) {
                 return session -> NotHeld.UNREADABLE;
@@ -115,7 +115,7 @@ public class FastClaimRepository extends PipelineRepository {
             HeldMessage.Taken taken = new HeldMessage.Taken(message.popped(queue, partition, 1, 0, lease.text(), cursor.group()), cursor,
                 lease.token(), offset - 1, offset, row.getLong("next_offset") - offset - 1, MessageMemory.NONE);
             return session -> new Held(new HeldMessage.Locked(taken, session, true, null));
-        }, cursor.partitionId(), version.queueId(), version.place(), version.writer(), cursor.partitionId(), cursor.group(),
+        }), cursor.partitionId(), version.queueId(), version.place(), version.writer(), cursor.partitionId(), cursor.group(),
             retention == null ? null : Long.toString(retention - AGING_SECONDS));
         pipeline.command(HeldRepository.GUARD);
         pipeline.command(HeldRepository.SAVEPOINT);

@@ -233,7 +233,7 @@ public final class HandlerQueue {
     private Found lease(PopRequest sized, boolean isPrefetch, Function<PopRequest, Delivery> pop) {
         MessageMemory memory = new MessageMemory(this, isPrefetch);
         try {
-            Delivery delivery = memory.during(() -> pop.apply(sized.reserving(memory)), claimed -> !claimed.isEmpty());
+            Delivery delivery = memory.during(() -> pop.apply(sized.reserving(memory)), Delivery::messages);
             for (Candidate candidate : delivery.decision().candidates()) {
                 hasLimits = candidate.limits() != null;
                 isWorkQueue = candidate.sharing() != null;

@@ -180,7 +180,7 @@ public sealed interface HeldMessage {
 
     /** To be called when the message is settled or released. This is idempotent. */
     default void releaseMemory() {
-        taken().memory().release();
+        taken().memory().release(message().offset());
     }
 
     default String group() {

@@ -86,7 +86,7 @@ public class HeldMessages {
     public Optional<Found> lock(HandlerQueue queue, long partitionId, int most) {
         MessageMemory memory = new MessageMemory(queue, false);
         Optional<Found> locked = memory.during(() -> lock(queue, partitionId, queue.request().withBatch(most).reserving(memory)),
-            claimed -> claimed.filter(found -> !found.messages().isEmpty()).isPresent());
+            claimed -> claimed.stream().flatMap(found -> found.messages().stream()).map(HeldMessage::message).toList());
         if (memory.hasAsked()) {
             queue.noteLarge();
         }

@@ -7,6 +7,7 @@ import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.job.PeriodicJob;
 import dev.lockstep.platform.job.PeriodicJob.Run;
+import dev.lockstep.platform.json.BackgroundMemory;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.ready.ReadinessIndexes;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -47,6 +48,8 @@ public class IntakeJob implements PeriodicJob, DueMessages.Source<IntakeRow> {
     private ReadinessIndexes consumers;
 
     private final HintedRuns hinted = new HintedRuns(BUSY_PAUSE, System.nanoTime());
+    /** For the rows of a round, until the next round or the end of the run. */
+    private final BackgroundMemory memory = BackgroundMemory.ofJob();
     private Progress progress = new Progress();
     private long progressSince = System.nanoTime();
     private volatile long usedAt = System.nanoTime() - UNUSED_AFTER;
@@ -99,6 +102,8 @@ public class IntakeJob implements PeriodicJob, DueMessages.Source<IntakeRow> {
         } catch (RuntimeException e) {
             progress = new Progress();
             throw e;
+        } finally {
+            memory.release();
         }
     }
 
@@ -120,7 +125,9 @@ public class IntakeJob implements PeriodicJob, DueMessages.Source<IntakeRow> {
                 return List.of();
             }
         }
-        List<IntakeRow> rows = transactions.call(this::readNext);
+        round = null;
+        memory.release();
+        List<IntakeRow> rows = memory.repeating(() -> transactions.call(this::readNext));
         gathering = Gathering.after(rows, System.nanoTime());
         if (rows.stream().anyMatch(row -> row.origin() == Origin.SQL)) {
             usedAt = System.nanoTime();
@@ -128,13 +135,15 @@ public class IntakeJob implements PeriodicJob, DueMessages.Source<IntakeRow> {
         return IntakeBatches.of(rows, Objects.requireNonNull(round).next().keySet(), progress::failures);
     }
 
+    /** A transaction that is repeated keeps the round of the first one. */
     private List<IntakeRow> readNext() {
-        progress.reopen(System.nanoTime());
-        IntakeScan scan = scans.scan(progress.seen(), progress.bounds(), progress.waiting());
-        progress.take(scan);
-        Round next = Round.of(scan.queues());
-        round = next;
-        return repository.read(next.rows());
+        if (round == null) {
+            progress.reopen(System.nanoTime());
+            IntakeScan scan = scans.scan(progress.seen(), progress.bounds(), progress.waiting());
+            progress.take(scan);
+            round = Round.of(scan.queues());
+        }
+        return repository.read(round.rows(), memory);
     }
 
     @Override

@@ -7,10 +7,13 @@ import dev.lockstep.message.AttributesRepository;
 import dev.lockstep.message.AttributesRepository.Written;
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.PayloadRows;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.ReservedPayload;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
+import dev.lockstep.platform.json.ReadMemory;
 import dev.lockstep.queue.QueueVersionRepository.Version;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
@@ -45,6 +48,8 @@ public class IntakeRepository extends PipelineRepository {
         cross join lateral (select * from lockstep.intake where queue_id = a.queue_id and id = a.id offset 0) i
         left join lateral (select name from lockstep.queue where id = i.queue_id offset 0) q on true
         order by i.id""".formatted(OPTIONS);
+    private static final String READ_BYTES =
+        PayloadRows.MESSAGE + " + coalesce(octet_length(transaction_id), 0) + coalesce(octet_length(options), 0)";
 
     /** After a failover the sequence may give an id again, so a row that was read in another transaction is known by its instant too. */
     private static final String KNOWN = """
@@ -71,13 +76,14 @@ public class IntakeRepository extends PipelineRepository {
     private static final String LAST_QUEUE = "select last_value - (not is_called)::int from lockstep.queue_id_seq";
 
     /** Those of the rows that are still there, by their ids. */
-    List<IntakeRow> read(List<Place> rows) {
+    List<IntakeRow> read(List<Place> rows, ReadMemory memory) {
         return rows.isEmpty() ? List.of()
-            : select(READ, IntakeRepository::row, SqlArray.bigints(rows, Place::queueId), SqlArray.bigints(rows, Place::id)).list();
+            : PayloadRows.read(this, new Pipeline(), memory, READ, READ_BYTES, IntakeRepository::row,
+                SqlArray.bigints(rows, Place::queueId), SqlArray.bigints(rows, Place::id));
     }
 
-    private static IntakeRow row(ResultSet row) throws SQLException {
-        String payload = row.getString("payload");
+    private static IntakeRow row(ResultSet row, ReservedPayload reserved) throws SQLException {
+        String payload = reserved.textOrNull();
         Instant at = Columns.instant(row, "pushed_at");
         return new IntakeRow(row.getLong("id"), row.getLong("queue_id"), at, row.getString("queue"),
             payload == null ? null : new Pushed(row.getString("partition_name"), row.getString("transaction_id"), payload,

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import dev.lockstep.jobs.WalkRepository.Matched;
 import dev.lockstep.jobs.WalkRepository.Search;
+import dev.lockstep.platform.database.PayloadRows;
+import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.security.PayloadCipher;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -47,8 +49,8 @@ public class PreviewRepository extends PipelineRepository {
         Match match = found.match();
         PayloadCipher.Place place = new PayloadCipher.Place(search.tenant(), search.queue(), found.partition(), match.messageId());
         boolean isDelayed = found.offset() < 0;
-        return select(isDelayed ? DELAYED : IN_LOG,
-            row -> row.getBoolean("encrypted") ? cipher.decryptJson(row.getString("payload"), place) : row.getString("payload"),
-            match.partitionId(), isDelayed ? match.messageId() : found.offset()).first();
+        return PayloadRows.read(this, new Pipeline(), isDelayed ? DELAYED : IN_LOG, "octet_length(payload)",
+            (row, payload) -> row.getBoolean("encrypted") ? cipher.decryptJson(payload.text(), place) : payload.text(),
+            match.partitionId(), isDelayed ? match.messageId() : found.offset()).stream().findFirst();
     }
 }

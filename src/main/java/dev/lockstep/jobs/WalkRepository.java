@@ -9,8 +9,9 @@ import dev.lockstep.message.CancellationRepository;
 import dev.lockstep.message.MessageHeaders;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
+import dev.lockstep.platform.database.PayloadRows;
 import dev.lockstep.platform.database.PipelineRepository;
-import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.database.ReservedPayload;
 import dev.lockstep.platform.database.Sql;
 import dev.lockstep.platform.security.PayloadCipher;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -201,26 +202,26 @@ public class WalkRepository extends PipelineRepository {
 
     /** The next delayed messages. */
     List<Scanned> delayed(Search search, WalkPosition at, long limit) {
-        Rows<Scanned> rows = select(DELAYED, row -> scanned(row, search, limit,
+        return PayloadRows.judge(this, DELAYED, PayloadRows.MESSAGE, (row, payload) -> scanned(row, payload, search, limit,
                 at.afterDelayed(new DelayedKey(Columns.instant(row, "due_at"), Columns.uuid(row, "message_id")))), at.delayed().dueAt(),
             at.delayed().messageId(), limit, search.filter().readsPayload(), search.queueId(), at.partition(), at.newestPartition());
-        return rows.list();
     }
 
     /** The next messages of the log. */
     List<Scanned> log(Search search, WalkPosition at, long limit) {
-        return select(LOG, row -> scanned(row, search, limit, at.inLog(row.getLong("message_offset") + 1, at.end())), at.offset(), at.end(),
-            limit, search.filter().readsPayload(), search.queueId(), at.partition(), at.newestPartition()).list();
+        return PayloadRows.judge(this, LOG, PayloadRows.MESSAGE,
+            (row, payload) -> scanned(row, payload, search, limit, at.inLog(row.getLong("message_offset") + 1, at.end())), at.offset(),
+            at.end(), limit, search.filter().readsPayload(), search.queueId(), at.partition(), at.newestPartition());
     }
 
-    private Scanned scanned(ResultSet row, Search search, long limit, WalkPosition next) throws SQLException {
+    private Scanned scanned(ResultSet row, ReservedPayload payload, Search search, long limit, WalkPosition next) throws SQLException {
         Optional<UUID> id = Optional.ofNullable(Columns.uuid(row, "message_id"));
-        return new Scanned(id.isPresent() ? evaluate(row, search, next.partition(), id.get()) : new NotMatched(), next,
+        return new Scanned(id.isPresent() ? evaluate(row, payload, search, next.partition(), id.get()) : new NotMatched(), next,
             row.getRow() == row.getLong("found") && row.getRow() < limit, id);
     }
 
-    private Verdict evaluate(ResultSet row, Search search, String partition, UUID id) throws SQLException {
-        String stored = row.getString("payload");
+    private Verdict evaluate(ResultSet row, ReservedPayload payload, Search search, String partition, UUID id) throws SQLException {
+        String stored = payload.textOrNull();
         Map<String, String> headers = MessageHeaders.ofText(row.getString("headers"));
         String plain = stored == null || !row.getBoolean("encrypted") ? stored
             : cipher.decrypt(stored, new PayloadCipher.Place(search.tenant(), search.queue(), partition, id))

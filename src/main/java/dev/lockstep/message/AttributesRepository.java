@@ -2,6 +2,8 @@ package dev.lockstep.message;
 
 import dev.lockstep.message.NewMessage.Encryption;
 import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.PayloadRows;
+import dev.lockstep.platform.database.ReservedPayload;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.trace.TraceContext;
 import java.sql.ResultSet;
@@ -62,6 +64,9 @@ public final class AttributesRepository {
             statement_timestamp() as now
         """;
 
+    /** The size of such a row. */
+    static final String WAITING_BYTES = PayloadRows.MESSAGE + " + octet_length(transaction_id)";
+
     private AttributesRepository() {
     }
 
@@ -87,13 +92,13 @@ public final class AttributesRepository {
     }
 
     /** Reads a buffered or delayed message. The row has the database's clock as {@code now}. */
-    static NewMessage waiting(ResultSet row, PartitionName target, @Nullable Instant dueAt) throws SQLException {
+    static NewMessage waiting(ResultSet row, ReservedPayload payload, PartitionName target, @Nullable Instant dueAt) throws SQLException {
         MessageAttributes attributes = waiting(row, dueAt);
         UUID messageId = Columns.uuid(row, "message_id");
         String transactionId = row.getString("transaction_id");
         // without a transactionId of its own the message is no duplicate, and needs no search for one
         return new NewMessage(messageId, target.queue(), target.partition(),
-            transactionId.equals(messageId.toString()) ? null : transactionId, attributes, row.getString("payload"),
+            transactionId.equals(messageId.toString()) ? null : transactionId, attributes, payload.text(),
             row.getBoolean("encrypted") ? Encryption.DONE : Encryption.AS_QUEUE);
     }
 }

@@ -3,10 +3,13 @@ package dev.lockstep.message;
 import dev.lockstep.message.AttributesRepository.Written;
 import dev.lockstep.message.NewMessage.StoredPayload;
 import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.PayloadRows;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.ReservedPayload;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
+import dev.lockstep.platform.json.ReadMemory;
 import dev.lockstep.platform.security.PayloadCipher;
 import dev.lockstep.queue.EncryptedQueueRepository;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -127,14 +130,15 @@ public class BufferedMessageRepository extends PipelineRepository {
     }
 
     /** Adds the statement that reads the first messages of some partitions. */
-    public Rows<Buffered> next(Pipeline pipeline, UUID tenant, List<PartitionName> partitions) {
-        return pipeline.query(NEXT, BufferedMessageRepository::buffered, SqlArray.texts(partitions, PartitionName::queue),
-            SqlArray.texts(partitions, PartitionName::partition), tenant, Math.max(1, MAX_MESSAGES / partitions.size()), MAX_BYTES);
+    public PayloadRows<Buffered> next(Pipeline pipeline, UUID tenant, List<PartitionName> partitions, ReadMemory memory) {
+        return new PayloadRows<>(pipeline, memory, NEXT, AttributesRepository.WAITING_BYTES, BufferedMessageRepository::buffered,
+            SqlArray.texts(partitions, PartitionName::queue), SqlArray.texts(partitions, PartitionName::partition), tenant,
+            Math.max(1, MAX_MESSAGES / partitions.size()), MAX_BYTES);
     }
 
-    private static Buffered buffered(ResultSet row) throws SQLException {
+    private static Buffered buffered(ResultSet row, ReservedPayload payload) throws SQLException {
         return new Buffered(row.getLong("id"),
-            AttributesRepository.waiting(row, new PartitionName(row.getString("queue_name"), row.getString("partition_name")),
+            AttributesRepository.waiting(row, payload, new PartitionName(row.getString("queue_name"), row.getString("partition_name")),
                 Columns.instant(row, "due")));
     }
 

@@ -4,12 +4,14 @@ import dev.lockstep.message.AttributesRepository.Written;
 import dev.lockstep.message.NewMessage.StoredPayload;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
+import dev.lockstep.platform.database.PayloadRows;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.json.ReadMemory;
 import dev.lockstep.platform.security.PayloadCipher;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.DELETE;
@@ -170,12 +172,13 @@ public class DelayedMessageRepository extends PipelineRepository {
     }
 
     /** The first messages of locked partitions that are due, in order. */
-    public List<Due> due(PushState locked) {
+    public List<Due> due(PushState locked, ReadMemory memory) {
         Map<Long, PartitionName> names = new HashMap<>();
         locked.partitions().forEach((name, partition) -> names.put(partition.id(), name));
-        return select(DUE, row -> new Due(row.getLong("partition_id"), Columns.instant(row, "due_at"),
-            AttributesRepository.waiting(row, Objects.requireNonNull(names.get(row.getLong("partition_id"))), null)),
-            SqlArray.bigints(names.keySet()), messagesPerPartition(names.size()), MAX_BYTES).list();
+        return PayloadRows.read(this, new Pipeline(), memory, DUE, AttributesRepository.WAITING_BYTES,
+            (row, payload) -> new Due(row.getLong("partition_id"), Columns.instant(row, "due_at"),
+                AttributesRepository.waiting(row, payload, Objects.requireNonNull(names.get(row.getLong("partition_id"))), null)),
+            SqlArray.bigints(names.keySet()), messagesPerPartition(names.size()), MAX_BYTES);
     }
 
     public void delete(Pipeline pipeline, List<Due> all) {

@@ -32,7 +32,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -83,8 +82,8 @@ public class PopService {
     private LostLeaseRepository lostLeases;
 
     /**
-     * Claims for each call what it would claim alone. A single call takes this thread's {@link CallMemory}, which its caller must release,
-     * unless it is a handler's.
+     * Claims for each call what it would claim alone. The pops of clients take this thread's {@link CallMemory}, which the caller must
+     * release.
      *
      * @param calls no two of which have the same ordered partition
      * @return for each call; empty if its messages are too large to share this transaction
@@ -183,12 +182,16 @@ public class PopService {
         if (any.target() instanceof PopCall.Named named && !named.offsets().isEmpty()) {
             return List.of(Optional.of(claimChosen(decisions.get(0), named.offsets())));
         }
-        Predicate<ClaimDecision> fits = decision ->
-            isOnly || (decision.bytes() <= ClaimDecision.MAX_BATCHED_BYTES && !decision.mayNeedMemory());
-        List<ClaimDecision> fitting = decisions.stream().filter(fits).toList();
+        List<ClaimDecision> fitting = decisions.stream().filter(decision -> isOnly || joinsBatch(decision)).toList();
         Iterator<Delivery> deliveries = fitting.isEmpty() ? Collections.emptyIterator() : write(fitting, company.isBatch()).iterator();
-        return decisions.stream().map(decision -> fits.test(decision) ? Optional.of(deliveries.next()) : Optional.<Delivery>empty())
+        return decisions.stream().map(decision -> fitting.contains(decision) ? Optional.of(deliveries.next()) : Optional.<Delivery>empty())
             .toList();
+    }
+
+    /** A batch waits for no memory. Its thread takes what is free for the pops of clients. */
+    private static boolean joinsBatch(ClaimDecision decision) {
+        return decision.bytes() <= ClaimDecision.MAX_BATCHED_BYTES && !decision.mayNeedMemory()
+            && (decision.request().memory().isOfHandler() || CallMemory.tryTakeForMessages(decision.bytes()));
     }
 
     private Delivery claimChosen(ClaimDecision decision, List<Long> offsets) {
@@ -201,6 +204,7 @@ public class PopService {
 
     /** Lets each engine serve its pops. */
     private List<Delivery> write(List<ClaimDecision> decisions, boolean together) {
+        decisions.forEach(pops::fitIntoMemory);
         Map<ClaimDecision, Delivery> handedOut = new HashMap<>();
         decisions.stream().filter(decision -> decision.shared() != null)
             .collect(Collectors.groupingBy(decision -> decision.shared().partitionId(), TreeMap::new, Collectors.toList())).values()

@@ -6,6 +6,7 @@ import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.job.ClockedJob;
 import dev.lockstep.platform.job.Polled;
+import dev.lockstep.platform.json.BackgroundMemory;
 import dev.lockstep.platform.metrics.Metrics;
 import dev.lockstep.platform.metrics.Metrics.EnumCounter;
 import dev.lockstep.schedule.ScheduleRepository.Planned;
@@ -168,7 +169,10 @@ public class ScheduleJob implements ClockedJob, Polled {
     /** Returns how many schedules it has handled. */
     private int run(UUID tenant, List<String> names, Run run) {
         try {
-            List<ScheduleService.Result> done = transactions.retry(() -> service.run(tenant, names));
+            List<ScheduleService.Result> done = BackgroundMemory.forJob(memory -> {
+                memory.cover((long) names.size() * ScheduleDefinition.MAX_PAYLOAD_BYTES);
+                return transactions.retry(() -> service.run(tenant, names));
+            });
             done.forEach(this::count);
             return done.size();
         } catch (RuntimeException e) {

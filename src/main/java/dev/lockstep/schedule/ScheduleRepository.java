@@ -149,7 +149,14 @@ public class ScheduleRepository extends PipelineRepository {
         Cell.Tenants tenants = Cell.current().tenants();
         return search(STALLED, row -> new Schedule.Key(Columns.uuid(row, "tenant"), row.getString("name")),
             SqlArray.uuids(tenants.listed(), tenant -> tenant), tenants.areExcluded()).list().stream()
-            .flatMap(key -> Optional.ofNullable(entities.find(Schedule.class, key)).flatMap(Schedule::stalled).stream()).toList();
+            .flatMap(key -> stalled(key).stream()).toList();
+    }
+
+    /** Keeps only one payload in memory at a time. */
+    private Optional<StalledSchedule> stalled(Schedule.Key key) {
+        Optional<Schedule> found = Optional.ofNullable(entities.find(Schedule.class, key));
+        found.ifPresent(entities::detach);
+        return found.flatMap(Schedule::stalled);
     }
 
     Optional<Schedule> find(UUID tenant, String name) {

@@ -18,6 +18,7 @@ import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.job.ClockedJob;
 import dev.lockstep.platform.job.PeriodicJob.Run;
 import dev.lockstep.platform.job.Polled;
+import dev.lockstep.platform.json.BackgroundMemory;
 import dev.lockstep.platform.maintenance.Switch;
 import dev.lockstep.platform.maintenance.Switches;
 import dev.lockstep.platform.wake.AfterCommit;
@@ -278,7 +279,8 @@ public class TimerFiring implements ClockedJob, Polled, DueMessages.Source<Due>,
         if (keys.isEmpty()) {
             return false;
         }
-        List<DueTimer> fired = transactions.retry(() -> service.fire(due.get(0).tenant(), keys, held.lockWait()));
+        List<DueTimer> fired =
+            BackgroundMemory.forJob(memory -> transactions.retry(() -> service.fire(due.get(0).tenant(), keys, held.lockWait(), memory)));
         metrics.countFired(fired);
         return !fired.isEmpty();
     }
@@ -306,7 +308,9 @@ public class TimerFiring implements ClockedJob, Polled, DueMessages.Source<Due>,
     }
 
     private List<DueTimer> stillDue(List<Due> due) {
-        return transactions.call(() -> repository.lock(due.get(0).tenant(), due.stream().map(Due::key).toList()));
+        List<TimerKey> keys = due.stream().map(Due::key).toList();
+        return BackgroundMemory.forJob(memory -> transactions.call(() -> repository.lock(due.get(0).tenant(), keys, memory)).stream()
+            .map(DueTimer::withoutPayload).toList());
     }
 
     private void retryOrGiveUp(DueTimer timer, Run run, RuntimeException failure) {
@@ -314,7 +318,7 @@ public class TimerFiring implements ClockedJob, Polled, DueMessages.Source<Due>,
         run.failed(name + " could not fire (attempt " + (timer.attempts() + 1) + ")", failure);
         if (retries.isLast(timer.attempts())) {
             try {
-                if (transactions.retry(() -> service.deadLetter(timer, error(failure)))) {
+                if (BackgroundMemory.forJob(memory -> transactions.retry(() -> service.deadLetter(timer, error(failure), memory)))) {
                     metrics.count(TimerMetrics.Failure.DEAD_LETTERED);
                 }
                 return;

@@ -8,10 +8,13 @@ import dev.lockstep.message.NewMessage.Encryption;
 import dev.lockstep.message.PartitionName;
 import dev.lockstep.message.PushState.LockedPartition;
 import dev.lockstep.platform.database.Columns;
+import dev.lockstep.platform.database.PayloadRows;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
+import dev.lockstep.platform.database.ReservedPayload;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
+import dev.lockstep.platform.json.ReadMemory;
 import dev.lockstep.platform.security.PayloadCipher;
 import dev.lockstep.platform.trace.TraceContext;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -124,6 +127,12 @@ public class TimerFiringRepository extends PipelineRepository {
             return new PartitionName(key.queue(), partition);
         }
 
+        /** What may be kept after the timer's memory is released. */
+        DueTimer withoutPayload() {
+            return new DueTimer(tenant, key, partition, transactionId, messageId, new byte[0], encryption, attributes, attempts,
+                lateMicros);
+        }
+
         NewMessage message() {
             return new NewMessage(messageId, key.queue(), partition, transactionId, attributes, TimerPayload.ofMessage(payload),
                 encryption);
@@ -187,25 +196,23 @@ public class TimerFiringRepository extends PipelineRepository {
     }
 
     /** Locks those of a tenant's timers that are still due and that nothing else locks. */
-    List<DueTimer> lock(UUID tenant, List<TimerKey> keys) {
-        return lock(tenant, keys, LOCK_WAIT);
+    List<DueTimer> lock(UUID tenant, List<TimerKey> keys, ReadMemory memory) {
+        return lock(tenant, keys, LOCK_WAIT, memory);
     }
 
     /** The same, with another limit on the transaction's later waits. */
-    List<DueTimer> lock(UUID tenant, List<TimerKey> keys, Duration lockWait) {
+    List<DueTimer> lock(UUID tenant, List<TimerKey> keys, Duration lockWait, ReadMemory memory) {
         Pipeline pipeline = new Pipeline();
         pipeline.waitAtMost(lockWait);
-        Rows<DueTimer> due = pipeline.query(LOCK, this::dueTimer, queues(keys), names(keys), tenant);
-        run(pipeline);
-        return due.list();
+        return PayloadRows.read(this, pipeline, memory, LOCK, PayloadRows.MESSAGE, this::dueTimer, queues(keys), names(keys), tenant);
     }
 
-    private DueTimer dueTimer(ResultSet row) throws SQLException {
+    private DueTimer dueTimer(ResultSet row, ReservedPayload payload) throws SQLException {
         UUID tenant = Columns.uuid(row, "tenant");
         TimerKey key = key(row);
         String partition = row.getString("partition_name");
         UUID messageId = Columns.uuid(row, "message_id");
-        byte[] stored = row.getBytes("payload");
+        byte[] stored = payload.bytes();
         boolean isEncrypted = row.getBoolean("encrypted");
         Optional<byte[]> decrypted = isEncrypted
             ? cipher.decrypt(new String(stored, StandardCharsets.UTF_8), new PayloadCipher.Place(tenant, key.queue(), partition, messageId))

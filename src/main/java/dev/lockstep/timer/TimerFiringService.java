@@ -5,6 +5,7 @@ import dev.lockstep.append.Origin;
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.message.PushState;
 import dev.lockstep.platform.database.Pipeline;
+import dev.lockstep.platform.json.ReadMemory;
 import dev.lockstep.timer.TimerFiringRepository.DueTimer;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
@@ -26,9 +27,9 @@ public class TimerFiringService {
     @Inject
     private TimerFiringRepository timers;
 
-    /** Fires those of a tenant's timers that are still due and that nothing else locks, and returns them. */
-    public List<DueTimer> fire(UUID tenant, List<TimerKey> keys, Duration lockWait) {
-        List<DueTimer> locked = timers.lock(tenant, keys, lockWait);
+    /** Fires those of a tenant's timers that are still due and that nothing else locks, and returns them without their payloads. */
+    public List<DueTimer> fire(UUID tenant, List<TimerKey> keys, Duration lockWait, ReadMemory memory) {
+        List<DueTimer> locked = timers.lock(tenant, keys, lockWait, memory);
         if (locked.isEmpty()) {
             return locked;
         }
@@ -37,7 +38,7 @@ public class TimerFiringService {
         appends.writeEach(writing, Origin.TIMER, tenant, pushed, appends.lock(Origin.TIMER, tenant, pushed));
         timers.delete(writing, locked);
         timers.run(writing);
-        return locked;
+        return locked.stream().map(DueTimer::withoutPayload).toList();
     }
 
     /**
@@ -45,8 +46,8 @@ public class TimerFiringService {
      *
      * @return false if the timer was replaced or cancelled in the meantime
      */
-    public boolean deadLetter(DueTimer failed, String error) {
-        List<DueTimer> locked = timers.lock(failed.tenant(), List.of(failed.key()));
+    public boolean deadLetter(DueTimer failed, String error, ReadMemory memory) {
+        List<DueTimer> locked = timers.lock(failed.tenant(), List.of(failed.key()), memory);
         if (locked.isEmpty() || !locked.get(0).messageId().equals(failed.messageId())) {
             return false;
         }

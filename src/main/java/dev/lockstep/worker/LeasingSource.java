@@ -114,7 +114,7 @@ final class LeasingSource implements MessageSource {
         MessageMemory memory = new MessageMemory(queue, false);
         return memory.during(() -> selector.next((partition, offsets) -> services.pulls()
                 .take(Caller.ANONYMOUS, plan.queue(), partition, offsets, plan.leaseSeconds(), memory).map(LeasedBatch::messages),
-            leased -> leased.get(0).message().offset()), Optional::isPresent).orElse(List.of());
+            leased -> leased.get(0).message().offset()).orElse(List.of()), leased -> leased.stream().map(HeldMessage::message).toList());
     }
 
     private Optional<Assignment> pop() {
@@ -136,8 +136,8 @@ final class LeasingSource implements MessageSource {
             return new Poll(assignWhole(messages), leased.recheck());
         }
         Found locked = begin(messages, () -> services.messages().lock(messages.get(0)));
+        messages.stream().skip(locked.messages().size()).forEach(HeldMessage::releaseMemory);
         if (locked.messages().isEmpty()) {
-            messages.forEach(HeldMessage::releaseMemory);
             services.transaction().rollBack();
         }
         return new Poll(Assignment.of(locked.messages(), afterTransaction), locked.recheck());

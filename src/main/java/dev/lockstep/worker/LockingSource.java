@@ -62,6 +62,7 @@ final class LockingSource implements MessageSource {
     private Poll assign(long partitionId, Found found) {
         List<HeldMessage> all = found.messages();
         List<HeldMessage> messages = all.size() > 1 && all.get(0).isRedelivered() ? all.subList(0, 1) : all;
+        all.subList(messages.size(), all.size()).forEach(HeldMessage::releaseMemory);
         return new Poll(Assignment.of(messages, ending -> end(partitionId, messages, ending)), found.recheck());
     }
 
@@ -79,6 +80,8 @@ final class LockingSource implements MessageSource {
 
     private void end(long partitionId, List<HeldMessage> messages, Ending ending) {
         if (ending instanceof Assignment.Split) {
+            // they are claimed anew
+            messages.forEach(HeldMessage::releaseMemory);
             repeatedAlone.put(partitionId,
                 new Offsets(messages.get(0).message().offset(), messages.get(messages.size() - 1).message().offset()));
         }

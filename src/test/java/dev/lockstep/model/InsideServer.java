@@ -8,6 +8,7 @@ import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.Planner;
 import dev.lockstep.platform.job.PeriodicJob.Run;
+import dev.lockstep.platform.json.BackgroundMemory;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.wake.AfterCommit;
 import dev.lockstep.retention.RetentionService;
@@ -125,7 +126,7 @@ public class InsideServer extends HttpServlet {
 
     private int append(PartitionName partition) {
         try {
-            return delayed.append(Caller.DEFAULT_TENANT, List.of(partition));
+            return BackgroundMemory.forJob(memory -> delayed.append(Caller.DEFAULT_TENANT, List.of(partition), memory));
         } catch (RuntimeException e) {
             if (DatabaseFailure.of(e) == DatabaseFailure.LOCKED) {
                 return 0; // by the job, and the history asks again

@@ -9,7 +9,9 @@ import dev.lockstep.hold.HeldMessage;
 import dev.lockstep.platform.json.HandlerMemory;
 import dev.lockstep.platform.json.HandlerMemory.Refused;
 import dev.lockstep.platform.json.HandlerMemory.Reserved;
+import dev.lockstep.platform.json.RunMemory;
 import dev.lockstep.testing.LockstepArchive;
+import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import dev.lockstep.worker.spi.HandlerRegistration;
 import dev.lockstep.worker.spi.HandlerResult;
@@ -22,7 +24,9 @@ import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +46,7 @@ import org.junit.jupiter.api.Test;
 @ArquillianTest
 class HandlerMemoryIT {
     private static final String LARGE = "x".repeat((int) MessageMemory.LARGE);
+    private static final String MEDIUM = "x".repeat(250_000);
     /** The bytes of the messages that handlers may hold: a quarter of the heap, at four times their size. */
     private static final long BUDGET = Runtime.getRuntime().maxMemory() / 16;
 
@@ -87,6 +92,7 @@ class HandlerMemoryIT {
         releaseReserved();
         reserve(2 * BUDGET);
         releaseReserved();
+        await().until(() -> RunMemory.OF_NODE.taken() == 0);
     }
 
     @Test
@@ -188,6 +194,83 @@ class HandlerMemoryIT {
         assertEquals(List.of(3L), offsets(consumer.prefetch(partition, 10).messages()));
     }
 
+    /** A handler whose jobs were short asks for long runs, and keeps them all if it hangs. */
+    @Test
+    void runsThatDoNotFitShrinkToOneMessage() {
+        int runsThatFit = (int) (Runtime.getRuntime().maxMemory() / 32 / (20 * (MEDIUM.length() + 1000)));
+        TestQueue queue = new TestQueue();
+        HandlerQueue consumer = queues.of(queue.name(), "g", true, 750, 600, null);
+        for (int i = 0; i < runsThatFit + 3; i++) {
+            queue.pushAll(Collections.nCopies(20, MEDIUM), "partition", "p" + i);
+        }
+        queue.pushAll(Collections.nCopies(20, "small"), "partition", "small");
+        Map<String, List<HeldMessage>> runs = new LinkedHashMap<>();
+        try {
+            for (int i = 0; i < runsThatFit + 2; i++) {
+                runs.put("p" + i, leaseRun(queue, consumer, "p" + i));
+            }
+            assertEquals(Stream.concat(Collections.nCopies(runsThatFit, 20).stream(), Stream.of(1, 1)).toList(),
+                runs.values().stream().map(List::size).toList());
+            assertEquals(20, leaseRun(queue, consumer, "small").size());
+
+            runs.get("p0").forEach(HeldMessage::releaseMemory);
+            runs.put("last", leaseRun(queue, consumer, "p" + (runsThatFit + 2)));
+            assertEquals(20, runs.get("last").size());
+        } finally {
+            runs.values().forEach(run -> run.forEach(HeldMessage::releaseMemory));
+        }
+    }
+
+    @Test
+    void aWorkQueueHandsOutOneJobIfSeveralDoNotFit() {
+        TestQueue queue = new TestQueue("ordered", false);
+        HandlerQueue consumer = queues.of(queue.name(), "g", true, 750, 600, null);
+        queue.pushAll(Collections.nCopies(5, MEDIUM));
+        long all = Runtime.getRuntime().maxMemory() / 32;
+        await().until(() -> RunMemory.OF_NODE.take(all));
+        try {
+            assertEquals(List.of(0L), offsets(leaseRun(queue, consumer, "Default")));
+        } finally {
+            RunMemory.OF_NODE.give(all);
+        }
+
+        List<HeldMessage> run = leaseRun(queue, consumer, "Default");
+        try {
+            assertEquals(List.of(1L, 2L, 3L, 4L), offsets(run));
+            run.subList(0, 3).forEach(HeldMessage::releaseMemory);
+            run.getFirst().releaseMemory();
+            assertEquals(4, RunMemory.OF_NODE.taken() / MEDIUM.length());
+        } finally {
+            run.forEach(HeldMessage::releaseMemory);
+        }
+    }
+
+    /** Lists are split, and the rest of a run is released. Afterwards no memory is reserved. */
+    @Test
+    void runsWithFailuresReleaseTheirMemory() {
+        for (Way way : Way.values()) {
+            TestQueue queue = new TestQueue(way.ofQueue);
+            queue.pushAll(Collections.nCopies(12, "x".repeat(100_000)));
+            start(queue, way, (message, context) -> {
+                if (message.offset() % 5 == 2 && context.attempt() == 1) {
+                    return HandlerResult.retry(Duration.ofMillis(1));
+                }
+                calls.add(way + " " + message.offset());
+                return HandlerResult.completed();
+            });
+        }
+
+        await().until(() -> calls.stream().distinct().count() == 12L * Way.values().length);
+        await().until(() -> RunMemory.OF_NODE.taken() == 0);
+    }
+
+    private static List<HeldMessage> leaseRun(TestQueue queue, HandlerQueue consumer, String partition) {
+        consumer.open();
+        return consumer.lease(TestDatabase.ofTestServer().number(
+            "select p.id from lockstep.partition p join lockstep.queue q on q.id = p.queue_id where q.name = ? and p.name = ?",
+            queue.name(), partition), 750).messages();
+    }
+
     private static List<Long> offsets(List<HeldMessage> messages) {
         return messages.stream().map(held -> held.message().offset()).toList();
     }
@@ -207,11 +290,13 @@ class HandlerMemoryIT {
         handlers.add(HandlerRegistration.start(HandlerMemoryIT.class, options, switch (way) {
             case SELECTOR, ORDERED_SELECTOR -> new HandlerRegistration.Selecting(head -> true, handler);
             case LIST -> new ListAdapter((messages, context) -> {
-                HandlerResult result = HandlerResult.completed();
                 for (Message message : messages) {
-                    result = handler.onMessage(message, context);
+                    HandlerResult result = handler.onMessage(message, context);
+                    if (result.kind() != HandlerResult.Kind.COMPLETED) {
+                        return result;
+                    }
                 }
-                return result;
+                return HandlerResult.completed();
             });
             default -> handler;
         }));

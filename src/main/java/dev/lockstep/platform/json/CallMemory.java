@@ -32,11 +32,24 @@ public final class CallMemory {
     private static final ThreadLocal<int[]> TAKEN = new ThreadLocal<>();
 
     final int all;
-    private final Semaphore units;
+    private final Units units;
+
+    /** The free units. They are negative while somebody owes memory. */
+    private static final class Units extends Semaphore {
+        private static final long serialVersionUID = 1;
+
+        Units(int all) {
+            super(all, true);
+        }
+
+        void owe(int wanted) {
+            reducePermits(wanted);
+        }
+    }
 
     CallMemory(int units) {
         this.all = units;
-        this.units = new Semaphore(units, true);
+        this.units = new Units(units);
     }
 
     /**
@@ -50,7 +63,23 @@ public final class CallMemory {
 
     /** As {@link #take}, for messages that this thread is about to read from the database, besides the body that it may have. */
     public static void takeForMessages(long length) {
-        int taken = take(length, WAIT_MILLIS_FOR_MESSAGES, "messages");
+        hold(take(length, WAIT_MILLIS_FOR_MESSAGES, "messages"));
+    }
+
+    /** The same if the memory is free at once, for a transaction that other calls share. */
+    public static boolean tryTakeForMessages(long length) {
+        int wanted = SHARED.unitsFor(length);
+        if (wanted == 0) {
+            return true;
+        }
+        boolean isTaken = SHARED.take(wanted, 0);
+        if (isTaken) {
+            hold(wanted);
+        }
+        return isTaken;
+    }
+
+    private static void hold(int taken) {
         if (TAKEN.get() == null) {
             TAKEN.set(new int[1]);
         }
@@ -147,8 +176,19 @@ public final class CallMemory {
     }
 
     boolean take(int wanted, long waitMillis) {
+        return await(wanted, waiting() < MOST_WAITING ? waitMillis : 0);
+    }
+
+    /** For work that cannot be refused. After a wait in vain it takes the memory anyway, and others get none until that is repaid. */
+    void takeOrOwe(int wanted, long waitMillis) {
+        if (!await(wanted, waitMillis)) {
+            units.owe(wanted);
+        }
+    }
+
+    private boolean await(int wanted, long waitMillis) {
         try {
-            return units.tryAcquire(wanted, waiting() < MOST_WAITING ? waitMillis : 0, TimeUnit.MILLISECONDS);
+            return units.tryAcquire(wanted, waitMillis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
