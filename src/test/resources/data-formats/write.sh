@@ -73,6 +73,9 @@ fi
 if [ "$VERSION" = 1.9.0 ]; then
   source "$(dirname "$0")/write-1.9.0.sh"
 fi
+if [ "$VERSION" = 2.0.0 ]; then
+  source "$(dirname "$0")/write-2.0.0.sh"
+fi
 post system/kv-timers '{"timersFire":false}'
 if [ "$FORMAT" -ge 5 ]; then
   purge_a_bundle >&2
@@ -91,6 +94,9 @@ if [ "$FORMAT" -ge 4 ]; then
 fi
 if [ "$FORMAT" -ge 5 ]; then
   set_timers_in_sql >&2
+fi
+if [ "$VERSION" = 2.0.0 ]; then
+  push_far_ahead >&2
 fi
 
 echo "-- written at $(psql -Atc 'select now()')"

@@ -9,7 +9,7 @@ import org.junit.platform.suite.api.Suite;
 @IncludeClassNamePatterns(".*IT")
 @Select({
     "class:dev.lockstep.platform.database.ReleasedSqlIT",
-    "method:dev.lockstep.platform.database.ReleasedDataIT#opensRelease19",
+    "method:dev.lockstep.platform.database.ReleasedDataIT#opensRelease20",
     "method:dev.lockstep.platform.security.SecurityIT#aReaderOfOneQueueLearnsNothingOfTheOthers",
     "method:dev.lockstep.platform.security.SecurityIT#aTokenForOtherQueuesReadsNothingAndChangesNothing",
     // last, because its server runs until the JVM ends
