@@ -8,7 +8,7 @@ import java.util.Properties;
 /** What this build is, as the build wrote it into the application. */
 public final class BuildVersion {
     /** The format of the data that this build writes; docs/upgrading.md lists them. */
-    public static final int DATA_FORMAT = 11;
+    public static final int DATA_FORMAT = 12;
 
     private static final Properties BUILD = read();
 
