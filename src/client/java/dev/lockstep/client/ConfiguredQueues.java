@@ -93,8 +93,8 @@ final class ConfiguredQueues {
             String news = "The queue " + sighting.name().queue() + " was deleted and created again";
             try {
                 String body = body(sighting.name().queue()).set("options", configured.options).toString();
-                configured.queueId = new RepeatableCalls(calls.waitingAtMost(TIMEOUT)).once("POST", PATH, body, Duration.ZERO)
-                    .path("queueId").asText();
+                configured.queueId = new RepeatableCalls(calls.waitingAtMost(TIMEOUT))
+                    .once("POST", PATH + "?redeclare=true", body, Duration.ZERO).path("queueId").asText();
                 configured.handledId = id;
                 ConsumerContext.LOG.log(Level.INFO, news + ", and has got its options back");
             } catch (RuntimeException e) {

@@ -3,6 +3,8 @@ package dev.lockstep.queue;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.database.Transactions;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.input.Booleans;
 import dev.lockstep.platform.input.Existence;
 import dev.lockstep.platform.security.AccessLevel;
@@ -58,17 +60,22 @@ public class ConfigureResource {
     @Audited
     @QueueFrom(Source.CODE)
     public Response configure(@QueryParam("createOnly") String createOnly, @QueryParam("updateOnly") String updateOnly,
-                              @QueryParam("decrypt") String decrypt, byte[] body) {
+                              @QueryParam("decrypt") String decrypt, @QueryParam("redeclare") String redeclare, byte[] body) {
         Existence expected = Existence.of(Booleans.read("createOnly", createOnly, false), updateOnly);
         ConfigureRequest request = ConfigureRequest.parse(body, defaults.configured())
             .allowingDecryption(Booleans.read("decrypt", decrypt, false));
+        boolean isRepeated = Booleans.read("redeclare", redeclare, false);
+        if (isRepeated && expected != Existence.ANY) {
+            throw new Refusal(ErrorCode.BAD_REQUEST, "redeclare cannot be true together with createOnly or updateOnly");
+        }
         CallRights rights = caller.rights();
         boolean onlyLooks = expected != Existence.ABSENT && !rights.has(Right.OPERATE, request.queue())
             && rights.has(Right.OPTIONS, request.queue());
         Optional<Queue> asItIs = onlyLooks ? transactions.prepare(() -> service.findUnchanged(caller.get(), request)) : Optional.empty();
         Queue queue = asItIs.orElseGet(() -> {
             rights.require(Right.OPERATE, request.queue());
-            return transactions.retry(() -> service.configure(caller.get(), request, expected));
+            return transactions.retry(() ->
+                isRepeated ? service.redeclare(caller.get(), request) : service.configure(caller.get(), request, expected));
         });
         boolean lacksKey = queue.options().encryptionEnabled() && !cipher.isActive();
         OptionWarnings.ofQueue(request.options().keySet(), queue.options());

@@ -63,6 +63,12 @@ public class QueueDefaults implements SettingCheck {
         return QueueOptions.configured().with(chosen);
     }
 
+    /** Whether these are the options of a queue that a push or a pop has created. It may have inherited its encryption. */
+    boolean areOfPush(QueueOptions options) {
+        return new QueueOptions().with(chosen).with(Map.of("encryptionEnabled", options.encryptionEnabled())).values()
+            .equals(options.values());
+    }
+
     /** The chosen options as their columns hold them. */
     Map<String, @Nullable Object> columns() {
         Map<String, @Nullable Object> columns = new TreeMap<>();

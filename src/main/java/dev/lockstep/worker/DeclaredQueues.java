@@ -93,8 +93,7 @@ public class DeclaredQueues {
             }
             String news = "The queue " + declared.request.queue() + " was deleted and created again";
             try {
-                // a schedule's payload must not leave the queue plain
-                declared.queueId = transactions.retry(() -> queues.declare(Caller.ANONYMOUS, declared.request, _ -> { })).publicId();
+                declared.queueId = transactions.retry(() -> queues.redeclare(Caller.ANONYMOUS, declared.request)).publicId();
                 LOG.log(System.Logger.Level.INFO, LogText.of(news + ", and has got the options of its @QueueDefinition"));
             } catch (Refusal e) {
                 if (e.code().status() >= 500) {

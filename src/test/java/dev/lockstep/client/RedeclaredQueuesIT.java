@@ -97,6 +97,19 @@ class RedeclaredQueuesIT {
         assertEquals("false 2", options());
     }
 
+    /** A pop creates a queue with a shorter lease than configure does. */
+    @Test
+    void theLeaseIsThatOfTheFirstDeclarationUnlessTheNewQueueHasBeenConfigured() {
+        delete();
+        client.pop(subscription, 1, Duration.ZERO);
+        assertEquals(300, client.options(queue).orElseThrow().tree().get("leaseTime").asInt());
+
+        delete();
+        broker.http().post("/api/v1/configure", Map.of("queue", queue, "leaseTime", 10));
+        await().until(() -> client.pop(subscription, 1, Duration.ZERO).isEmpty() && options().equals(AS_DECLARED));
+        assertEquals(10, client.options(queue).orElseThrow().tree().get("leaseTime").asInt());
+    }
+
     @Test
     void theOptionsOfAQueueThatTheClientHasSetUpAnewDoNotComeBack() {
         delete();

@@ -92,6 +92,7 @@ class ProtectedPayloadsIT extends SetupCase {
         for (String query : List.of("", "?decrypt=true")) {
             assertTrue(broker.http().delete("/api/v1/resources/queues/" + SEALED + query).json().get("deleted").asBoolean());
             await().until(this::optionsOfSealed, "true false 7"::equals);
+            assertEquals(300, broker.http().get("/api/v1/resources/queues/" + SEALED).json().at("/options/leaseTime").asInt());
         }
 
         undeploy();
