@@ -72,12 +72,14 @@ final class BeanHooks implements SmartInstantiationAwareBeanPostProcessor {
     @Override
     public Object getEarlyBeanReference(Object bean, String name) {
         TransactionalAdvice.addTo(bean);
+        RetryGuard.addTo(bean);
         return bean;
     }
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
         TransactionalAdvice.addTo(bean);
+        RetryGuard.addTo(bean);
         if (bean instanceof ConfigurableTransactionManager manager) {
             if (!manager.getTransactionExecutionListeners().isEmpty()) {
                 addListener(manager, CommitCheck.AFTER_LISTENERS);

@@ -24,6 +24,7 @@ public final class WatchedTransaction {
     private Supplier<Optional<Connection>> connection = Optional::empty;
     private boolean isRollingBack;
     private boolean isOverdue;
+    private volatile boolean hasCommitted;
 
     WatchedTransaction(Consumer<WatchedTransaction> whenEnded) {
         this.whenEnded = whenEnded;
@@ -45,7 +46,12 @@ public final class WatchedTransaction {
 
     /** Notes that the transaction has committed. Its callbacks run next. */
     public void noteCommit() {
+        hasCommitted = true;
         completing.complete(true);
+    }
+
+    boolean hasCommitted() {
+        return hasCommitted;
     }
 
     /** Must precede the return of the connection to its pool. Callbacks may follow. */
