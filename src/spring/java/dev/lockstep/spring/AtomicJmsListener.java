@@ -128,8 +128,7 @@ record AtomicJmsListener(String name, Object listener, BooleanSupplier accepts, 
         }
 
         private Verdict judge(Throwable thrown) {
-            Throwable inner = thrown instanceof ListenerExecutionFailedException ? thrown.getCause() : null;
-            Throwable failure = Objects.requireNonNullElse(inner, thrown);
+            Throwable failure = JmsOutcomes.ofListener(thrown);
             boolean hasDisruptedCommit = stage == Stage.COMMITTING && Causes.hasState(failure, CONFLICT + "|" + DISCONNECT);
             return outcomes.failed(delivery, failure, Objects.requireNonNullElse(caught, failure),
                 (isDisrupted || hasDisruptedCommit) && !Causes.hasState(failure, SESSION_TIMEOUT));

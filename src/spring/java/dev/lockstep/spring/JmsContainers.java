@@ -40,17 +40,35 @@ final class JmsContainers implements BeanPostProcessor, SmartLifecycle {
     private final List<Adopted> adopted = new CopyOnWriteArrayList<>();
     private volatile boolean isRunning;
 
-    /** A container on Lockstep. */
+    /** A container that is on Lockstep, or may turn out to be. */
     final class Adopted {
         private final String name;
         private final AbstractMessageListenerContainer container;
         private boolean acceptsWhileStopping;
         /** The container's listener after the last {@link #join}. */
         private volatile Optional<Object> joined = Optional.empty();
+        private volatile Optional<UnknownBroker> unknown = Optional.empty();
+        /** The method of a listener that waits for its broker to show. */
+        private Optional<JmsMethod> waiting = Optional.empty();
 
         private Adopted(String name, AbstractMessageListenerContainer container) {
             this.name = name;
             this.container = container;
+        }
+
+        /** Must precede the container's first session. */
+        private void prepare(Transport transport) {
+            refusing(name, () -> {
+                JmsFactoryDecorator.requireJoining(transport);
+                if (!factories.isRecording()) {
+                    deferAcks();
+                }
+            });
+        }
+
+        private void stop(RuntimeException refusal) {
+            LOG.error("The container of the JMS listener " + name + " is stopped", refusal);
+            container.stop();
         }
 
         /** Otherwise the container would ack before the call. A transacted session would hold back the sends that do not join. */
@@ -65,11 +83,18 @@ final class JmsContainers implements BeanPostProcessor, SmartLifecycle {
 
         /** Does nothing unless the container has a new listener. */
         synchronized void join(Optional<JmsMethod> method) {
-            Optional<Object> listener = Optional.ofNullable(container.getMessageListener());
+            Optional<JmsMethod> ofListener = method.or(() -> waiting);
+            if (!unknown.map(UnknownBroker::isOursOrGuard).orElse(true)) {
+                waiting = ofListener;
+                joined = WrappedListener.unwrapped(container);
+                return;
+            }
             refusing(name, () -> {
                 deferAcks();
-                if (listener.isPresent() && !listener.equals(joined)) {
-                    wrap(listener.get(), method);
+                Optional<Object> listener = WrappedListener.unwrapped(container);
+                if (listener.isPresent() && !Optional.ofNullable(container.getMessageListener()).equals(joined)) {
+                    wrap(listener.get(), ofListener);
+                    waiting = Optional.empty();
                     joined = Optional.ofNullable(container.getMessageListener());
                 }
             });
@@ -82,6 +107,7 @@ final class JmsContainers implements BeanPostProcessor, SmartLifecycle {
             TransactionAttribute asked = transactions.declaredBy(type, method.map(JmsMethod::method).orElseGet(() -> onMessage(listener)));
             if (asked.isReadOnly() || asked.getPropagationBehavior() == TransactionDefinition.PROPAGATION_NOT_SUPPORTED
                     || asked.getPropagationBehavior() == TransactionDefinition.PROPAGATION_NEVER) {
+                WrappedListener.onFailures(container, outcomes(asked)::failedWithoutJoining);
                 return;
             }
             Assert.isTrue(container.isAcknowledgeAfterListener(), MANUAL_ACKS);
@@ -91,11 +117,15 @@ final class JmsContainers implements BeanPostProcessor, SmartLifecycle {
             if (!(joined.orElse(null) instanceof AtomicJmsListener)) {
                 acceptsWhileStopping = container.isAcceptMessagesWhileStopping();
             }
+            container.setMessageListener(listener);
+            AtomicJmsListener.install(name, container, acceptsWhileStopping, transactor, factories.sql(), outcomes(asked));
+        }
+
+        private JmsOutcomes outcomes(TransactionAttribute asked) {
             ListenerDiscovery shared = beans.getBean(LockstepListeners.class).discovery();
             ListenerObserver observer = new ListenerObserver(name, Objects.toString(container.getSubscriptionName(), ""), list -> false,
                 shared.observations(), shared.events(), asked.getTimeout());
-            AtomicJmsListener.install(name, container, acceptsWhileStopping, transactor, factories.sql(),
-                new JmsOutcomes(observer, factories.acks(), container::isRunning));
+            return new JmsOutcomes(observer, factories.acks(), container::isRunning);
         }
 
         /** {@link AtomicJmsListener} needs the setting during a stop. With it, a shutdown would wait for ever instead of interrupting. */
@@ -141,23 +171,28 @@ final class JmsContainers implements BeanPostProcessor, SmartLifecycle {
 
     /** Call this before the container is initialized, which may open its sessions. Empty if its listener is to get no transactions. */
     Optional<Adopted> adopt(String name, MessageListenerContainer created, Optional<String> owner) {
-        Optional<Transport> transport = created instanceof AbstractMessageListenerContainer container
-            ? lookup().find(container.getConnectionFactory(), owner) : Optional.empty();
-        if (transport.isEmpty()) {
-            LOG.warn("The JMS listener " + name + " does not use a LockstepConnectionFactory, so its ack does not commit with its rows."
-                + " If it uses a wrapper of one, make that a bean whose @Bean method takes Lockstep's factory");
+        if (!(created instanceof AbstractMessageListenerContainer container) || container.getConnectionFactory() == null) {
+            warnOfAnotherBroker(name);
             return Optional.empty();
         }
-        Adopted one = new Adopted(name, (AbstractMessageListenerContainer) created);
-        refusing(name, () -> JmsFactoryDecorator.requireJoining(transport.get()));
+        Adopted one = new Adopted(name, container);
+        Optional<Transport> transport = lookup().find(container.getConnectionFactory(), owner);
+        transport.ifPresentOrElse(one::prepare, () -> warnOfAnotherBroker(name));
         if (factories.isRecording()) {
-            one.container.setAutoStartup(false);
+            transport.ifPresent(_ -> container.setAutoStartup(false));
             return Optional.empty();
         }
-        refusing(name, one::deferAcks);
+        if (transport.isEmpty()) {
+            one.unknown = Optional.of(UnknownBroker.watch(container, one::prepare, one::stop));
+        }
         adopted.removeIf(other -> other.joined.isPresent() && !other.container.isActive());
         adopted.add(one);
         return Optional.of(one);
+    }
+
+    private static void warnOfAnotherBroker(String name) {
+        LOG.warn("If the JMS listener " + name + " does not use a LockstepConnectionFactory, its ack does not commit with its rows. If it"
+            + " uses a wrapper of one, make that a bean whose @Bean method takes Lockstep's factory, so that the startup can check it");
     }
 
     @Override
@@ -176,8 +211,7 @@ final class JmsContainers implements BeanPostProcessor, SmartLifecycle {
                     one.join(Optional.empty());
                 }
             } catch (RuntimeException refusal) {
-                LOG.error("The container of the JMS listener " + one.name + " is stopped", refusal);
-                one.container.stop();
+                one.stop(refusal);
                 throw refusal;
             }
         }

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jms.listener.adapter.ListenerExecutionFailedException;
 
 /** Applies the {@link RetryTable} to the failed calls of one JMS listener. */
 @NullMarked
@@ -45,6 +46,26 @@ final class JmsOutcomes {
         report(delivery, delivery.received().ack().failed(reason), null);
     }
 
+    /** What the listener has thrown, without the wrapper that Spring has put around it. */
+    static Throwable ofListener(Throwable thrown) {
+        return thrown instanceof ListenerExecutionFailedException ? Objects.requireNonNullElse(thrown.getCause(), thrown) : thrown;
+    }
+
+    /** The ack of a failure that counts. */
+    static Ack failedAck(JmsDelivery delivery, Throwable failure) {
+        return delivery.ack().failed(errorOf(failure));
+    }
+
+    private static String errorOf(Throwable failure) {
+        return Objects.requireNonNull(AckError.write(AckError.describe(failure), failure));
+    }
+
+    /** For a listener that does not join. Its container decides whether the message goes back, and then each failure counts. */
+    void failedWithoutJoining(JmsDelivery delivery, Throwable thrown) {
+        Throwable failure = ofListener(thrown);
+        report(delivery, failedAck(delivery, failure), failure);
+    }
+
     /**
      * Tells the delivery what follows its rollback.
      *
@@ -60,7 +81,7 @@ final class JmsOutcomes {
         });
         Verdict verdict = RetryTable.verdictOn(outcome, countDisruptions(delivery.received().message().id(), outcome));
         Ack ack = delivery.received().ack();
-        String error = AckError.write(AckError.describe(failure), failure);
+        String error = errorOf(failure);
         switch (verdict) {
             case RETRY -> report(delivery, ack.failed(error), own);
             case DEAD_LETTER -> report(delivery, ack.deadLetter(error), own);

@@ -1,9 +1,11 @@
 package dev.lockstep.spring;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.client.LockstepClient;
@@ -16,6 +18,7 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import jakarta.jms.Session;
 import java.io.IOException;
+import java.lang.reflect.Array;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -24,26 +27,35 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jms.annotation.JmsListener;
+import org.springframework.jms.config.AbstractJmsListenerContainerFactory;
 import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
+import org.springframework.jms.config.JmsListenerContainerFactory;
 import org.springframework.jms.config.JmsListenerEndpointRegistry;
+import org.springframework.jms.config.SimpleJmsListenerContainerFactory;
 import org.springframework.jms.connection.CachingConnectionFactory;
+import org.springframework.jms.connection.JmsTransactionManager;
 import org.springframework.jms.connection.TransactionAwareConnectionFactoryProxy;
 import org.springframework.jms.connection.UserCredentialsConnectionFactoryAdapter;
 import org.springframework.jms.listener.AbstractMessageListenerContainer;
 import org.springframework.jms.listener.DefaultMessageListenerContainer;
 import org.springframework.jms.listener.SimpleMessageListenerContainer;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** A JMS listener is atomic in any container and behind any wrapper, or the application does not start. And it stops. */
 class SpringJmsContainersIT extends OnSharedServer {
@@ -149,6 +161,66 @@ class SpringJmsContainersIT extends OnSharedServer {
         }
     }
 
+    /** Nothing shows that the wrapper leads to Lockstep. The property {@code hidden} lists what else is special. */
+    static class HandMade {
+        @Bean
+        JmsListenerContainerFactory<?> jmsListenerContainerFactory(ApplicationContext context, @Value("${hidden}") String kind) {
+            ConnectionFactory wrapper = withCredentials(kind.contains("no bean")
+                ? new LockstepConnectionFactory(context.getBean(LockstepClient.class)) : context.getBean(ConnectionFactory.class));
+            DefaultJmsListenerContainerFactory polling = new DefaultJmsListenerContainerFactory();
+            AbstractJmsListenerContainerFactory<?> containers = kind.contains("simple") ? new SimpleJmsListenerContainerFactory() : polling;
+            containers.setConnectionFactory(kind.contains("connected") ? connected(wrapper) : wrapper);
+            containers.setSessionTransacted(kind.contains("transacted"));
+            if (kind.contains("client id")) {
+                containers.setClientId(context.getEnvironment().getProperty("jobs"));
+            } else if (kind.contains("database")) {
+                polling.setTransactionManager(context.getBean(PlatformTransactionManager.class));
+            } else if (kind.contains("jms manager")) {
+                polling.setTransactionManager(new JmsTransactionManager(wrapper));
+            }
+            return containers;
+        }
+
+        private static ConnectionFactory connected(ConnectionFactory target) {
+            CachingConnectionFactory cache = new CachingConnectionFactory(target);
+            assertDoesNotThrow(() -> cache.createConnection().close());
+            return new TransactionAwareConnectionFactoryProxy(cache);
+        }
+    }
+
+    /** Another broker that works. Like some real ones, it takes a client id only before any other call. */
+    static class RunningBroker {
+        final List<String> calls = new CopyOnWriteArrayList<>();
+        final CompletableFuture<Boolean> hadTransaction = new CompletableFuture<>();
+        final ConnectionFactory factory = withCredentials(fake(ConnectionFactory.class));
+        final MessageListener listener = message -> hadTransaction.complete(TransactionSynchronizationManager.isActualTransactionActive());
+
+        private <T> T fake(Class<T> type) {
+            return type.cast(Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> {
+                Class<?> result = method.getReturnType();
+                if (method.getDeclaringClass() == Object.class) {
+                    return method.invoke(this, arguments);
+                } else if (method.getName().equals("receive") && hadTransaction.isDone()) {
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos((long) arguments[0]));
+                    return null;
+                }
+                calls.add(method.getName());
+                return result.isInterface() ? fake(result)
+                    : result.isPrimitive() && result != void.class ? Array.get(Array.newInstance(result, 1), 0) : null;
+            }));
+        }
+
+        @Bean
+        DefaultMessageListenerContainer bridge() {
+            DefaultMessageListenerContainer container = new DefaultMessageListenerContainer();
+            container.setConnectionFactory(factory);
+            container.setClientId("bridge");
+            container.setDestinationName("bridge");
+            container.setMessageListener(listener);
+            return container;
+        }
+    }
+
     static class Container {
         @Bean
         AbstractMessageListenerContainer container(ConnectionFactory factory, Writer listener, Environment settings) {
@@ -212,6 +284,56 @@ class SpringJmsContainersIT extends OnSharedServer {
         }
         try (ConfigurableApplicationContext context = application().start(Ours.class, Inline.class, Annotated.class)) {
             assertEquals(List.of("delivery 2"), rowsOfAJob());
+        }
+    }
+
+    @SpringTest
+    void aListenerBehindAHandMadeWrapperIsAtomicFromItsFirstMessage() {
+        for (String kind : List.of("auto", "transacted", "simple", "connected", "client id", "transacted, database")) {
+            Application application = application().with("hidden", kind);
+            jobs.push("job");
+            try (ConfigurableApplicationContext context = application.start(HandMade.class, Annotated.class)) {
+                await().until(() -> jobs.depth(Ack.QUEUE_MODE) == 0 && !Row.names().isEmpty());
+                assertEquals(List.of("delivery 2"), Row.names(), kind);
+            }
+        }
+    }
+
+    @SpringTest
+    void aContainerThatCannotJoinStopsBeforeItsListenerRunsAndLosesNothing() {
+        for (String kind : List.of("no bean", "jms manager")) {
+            Application application = application().with("hidden", kind);
+            jobs.configure("ordered", false, "retryLimit", 0);
+            jobs.push("job");
+            try (Output output = new Output();
+                    ConfigurableApplicationContext context = application.start(HandMade.class, Annotated.class)) {
+                JmsListenerEndpointRegistry registry = context.getBean(JmsListenerEndpointRegistry.class);
+                await().until(() -> !registry.isRunning() || !Row.names().isEmpty());
+                assertEquals(List.of(), Row.names(), kind);
+                assertTrue(output.linesWith("JMS listener Annotated.run is stopped").get(0).contains("ERROR"), kind);
+                assertFalse(output.linesWith(kind.equals("no bean") ? "Make it a bean of its own" : "whose @Bean method").isEmpty(), kind);
+            }
+            assertEquals(0, jobs.deadLetters().size(), kind);
+            jobs.configure("ordered", false, "retryLimit", 1);
+            try (ConfigurableApplicationContext context = application.start(Annotated.class)) {
+                await().until(() -> jobs.depth(Ack.QUEUE_MODE) == 0);
+                assertEquals(List.of("delivery 2"), Row.names(), kind);
+            }
+        }
+        application().with("hidden", "no bean, simple").assertRefused("Make it a bean of its own", HandMade.class, Annotated.class);
+    }
+
+    @SpringTest
+    void theContainerOfAnotherBrokerRunsAsItIs() {
+        try (ConfigurableApplicationContext context = application().start(RunningBroker.class)) {
+            RunningBroker broker = context.getBean(RunningBroker.class);
+            DefaultMessageListenerContainer bridge = context.getBean(DefaultMessageListenerContainer.class);
+            await().until(broker.hadTransaction::isDone);
+            assertFalse(broker.hadTransaction.join());
+            assertEquals(List.of("createConnection", "setClientID"), List.copyOf(broker.calls).subList(0, 2));
+            assertEquals(Session.AUTO_ACKNOWLEDGE, bridge.getSessionAcknowledgeMode());
+            assertSame(broker.factory, bridge.getConnectionFactory());
+            assertSame(broker.listener, bridge.getMessageListener());
         }
     }
 

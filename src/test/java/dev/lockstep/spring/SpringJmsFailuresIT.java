@@ -12,6 +12,7 @@ import dev.lockstep.worker.spi.Message;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
+import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jms.annotation.JmsListener;
 import org.springframework.jms.config.JmsListenerEndpointRegistry;
 import org.springframework.jms.core.JmsTemplate;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** What the failure of a {@code @JmsListener} means, and who learns of it. */
@@ -74,6 +77,27 @@ class SpringJmsFailuresIT extends OnSharedServer {
 
         @EventListener
         void note(DeadLetterEvent event) {
+            dead.add(event);
+        }
+    }
+
+    static class NotJoining {
+        private final List<DeadLetterEvent> dead = new CopyOnWriteArrayList<>();
+
+        public List<DeadLetterEvent> dead() {
+            return dead;
+        }
+
+        @JmsListener(destination = "${jobs}")
+        @Transactional(propagation = Propagation.NOT_SUPPORTED)
+        public void run(String text) throws IOException {
+            if (text.equals("throw")) {
+                throw new IOException("no stamps", new IllegalStateException("the shop is closed"));
+            }
+        }
+
+        @EventListener
+        public void note(DeadLetterEvent event) {
             dead.add(event);
         }
     }
@@ -194,6 +218,27 @@ class SpringJmsFailuresIT extends OnSharedServer {
                     dead.stream().map(event -> event.cause().getMessage()).toList(), container);
                 assertEquals(3, output.linesWith("Dead letter: the listener Shop.run").stream().filter(line -> line.contains("ERROR"))
                     .count(), container);
+            }
+        }
+    }
+
+    private void assertDeadLetterHasTheException(String variant) {
+        run("throw", "return");
+        assertEquals(List.of("java.io.IOException: no stamps"),
+            jobs.deadLetters().stream().map(dead -> dead.path("errorMessage").asText()).toList(), variant);
+    }
+
+    @SpringTest
+    void theDeadLetterOfAListenerThatDoesNotJoinHasItsException() {
+        for (String container : List.of("auto", "simple", "database", "jms")) {
+            jobs = new TestQueue("ordered", false, "retryLimit", 1);
+            try (ConfigurableApplicationContext context = new Application().withJms().with("jobs", jobs.name()).with("container", container)
+                    .start(NotJoining.class, SpringJmsListenersIT.Containers.class)) {
+                assertDeadLetterHasTheException(container);
+                List<DeadLetterEvent> dead = context.getBean(NotJoining.class).dead();
+                await().until(() -> !dead.isEmpty());
+                assertEquals(List.of("no stamps"), dead.stream().map(event -> event.cause().getMessage()).toList(), container);
+                assertEquals(2, context.getBean(SpringJmsListenersIT.Containers.class).handled.size(), container);
             }
         }
     }

@@ -17,6 +17,12 @@ import org.jspecify.annotations.Nullable;
 public final class RemoteFactories {
     /** Set while this thread probes. It collects the answer. */
     private static final ThreadLocal<@Nullable List<Transport>> PROBE = new ThreadLocal<>();
+    /** Bound during {@link #open}. */
+    private static final ScopedValue<List<Transport>> OPENED = ScopedValue.newInstance();
+
+    /** @param transport empty for a connection of another broker */
+    public record Opened(Connection connection, Optional<Transport> transport) {
+    }
 
     private RemoteFactories() {
     }
@@ -29,13 +35,21 @@ public final class RemoteFactories {
         return factory.transport();
     }
 
+    private static Optional<Transport> transportOf(Connection connection) {
+        try {
+            return connection.getMetaData() instanceof JmsMetaData own ? Optional.of(own.transport()) : Optional.empty();
+        } catch (JMSException | RuntimeException ofAnotherBroker) {
+            return Optional.empty();
+        }
+    }
+
     /** Asks a wrapper for a connection, to learn which of our factories is behind it. That one does not call its server. */
     public static Optional<Transport> probe(ConnectionFactory wrapper) {
         List<Transport> answers = new ArrayList<>();
         PROBE.set(answers);
         // only a cache or a pool returns one of ours
         try (Connection connection = wrapper.createConnection()) {
-            return connection.getMetaData() instanceof JmsMetaData own ? Optional.of(own.transport()) : Optional.empty();
+            return transportOf(connection);
         } catch (JMSException | RuntimeException e) {
             return answers.stream().findFirst();
         } finally {
@@ -43,8 +57,23 @@ public final class RemoteFactories {
         }
     }
 
-    /** Throws during a {@link #probe}, so that no wrapper keeps the connection, or sets its client id. */
+    /**
+     * Opens a connection through any wrappers, and learns whether it is one of ours.
+     *
+     * @param needsClientId whether the caller will set one, which a broker may allow only before any other call
+     */
+    public static Opened open(ScopedValue.CallableOp<Connection, JMSException> opening, boolean needsClientId) throws JMSException {
+        List<Transport> answers = new ArrayList<>();
+        Connection connection = ScopedValue.where(OPENED, answers).call(opening);
+        // a cache or a pool may have opened it earlier
+        return new Opened(connection, answers.stream().findFirst().or(() -> needsClientId ? Optional.empty() : transportOf(connection)));
+    }
+
+    /** Precedes each new connection. Throws during a {@link #probe}, so that no wrapper keeps the connection, or sets its client id. */
     public static void answerProbe(RemoteFactory factory) throws JMSException {
+        if (OPENED.isBound()) {
+            OPENED.get().add(factory.transport());
+        }
         List<Transport> answers = PROBE.get();
         if (answers != null) {
             answers.add(factory.transport());

@@ -17,7 +17,13 @@ public interface JmsDelivery {
     /** The message as it is stored. */
     ReceivedMessage received();
 
-    /** Sets the ack that is sent if the one in SQL does not commit. The action runs on another thread if that makes a dead letter. */
+    /** The ack that completes the message. */
+    Ack ack();
+
+    /**
+     * Sets the ack that is sent if the one in SQL does not commit, or if the session rolls back or recovers. The action runs on another
+     * thread if that makes a dead letter.
+     */
     void reportAs(Ack outcome, Runnable ifDeadLetter);
 
     /** Says that no attempt counts if the ack does not commit. */

@@ -10,6 +10,7 @@ import dev.lockstep.step.Ack;
 import jakarta.jms.JMSException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** A received message whose ack is written in a {@link SqlTransaction}. */
@@ -18,7 +19,7 @@ final class SqlDelivery implements JmsDelivery {
     private final SessionWork session;
     private final Provider provider;
     private final Receipt receipt;
-    private Receipt.Report report;
+    private Optional<Receipt.Report> report = Optional.empty();
     private Runnable whenSettled = () -> { };
     private boolean isExcused;
 
@@ -26,7 +27,11 @@ final class SqlDelivery implements JmsDelivery {
         this.session = session;
         this.provider = session.connection.provider;
         this.receipt = receipt;
-        this.report = new Receipt.Report(receipt.ack().failed("the transaction that received the message was rolled back"));
+    }
+
+    /** What a framework has said about the failure of a message. */
+    static Optional<Receipt.Report> reportOf(Receipt receipt) {
+        return receipt.message().delivery().flatMap(delivery -> ((SqlDelivery) delivery).report);
     }
 
     /** Acks the message in a transaction whose end then settles it. If the ack fails, no attempt counts. */
@@ -68,8 +73,13 @@ final class SqlDelivery implements JmsDelivery {
     }
 
     @Override
+    public Ack ack() {
+        return receipt.ack();
+    }
+
+    @Override
     public void reportAs(Ack outcome, Runnable ifDeadLetter) {
-        report = new Receipt.Report(outcome, ifDeadLetter);
+        report = Optional.of(new Receipt.Report(outcome, ifDeadLetter));
     }
 
     @Override
@@ -92,7 +102,8 @@ final class SqlDelivery implements JmsDelivery {
             if (isExcused) {
                 receipt.release(provider);
             } else {
-                receipt.report(provider, report);
+                receipt.report(provider,
+                    report.orElseGet(() -> new Receipt.Report(ack().failed("the transaction that received the message was rolled back"))));
             }
         } finally {
             whenSettled.run();
