@@ -44,11 +44,13 @@ final class KotlinDefaults {
             }
             return false;
         }
-        if (declaresDefaults && Reflection.overloadsOf(method) > 0) {
-            warnings.accept("has overloads that each get some of its messages, and ignore headers or default values. Remove @JvmOverloads");
-            return false;
-        }
         return Reflection.hasDefault(method, parameter.getParameterIndex(), warnings);
+    }
+
+    /** Whether the compiler has added this method, with a copy of the annotations of the function. */
+    static boolean isOverload(Method method) {
+        return KotlinDetector.isKotlinType(method.getDeclaringClass()) && KotlinDetector.isKotlinReflectPresent()
+            && Reflection.isOverload(method);
     }
 
     /** Throws what the method throws. */
@@ -61,11 +63,8 @@ final class KotlinDefaults {
         /** Finding a method's function takes long. */
         private static final Map<Method, KFunction<?>> FUNCTIONS = new ConcurrentReferenceHashMap<>();
 
-        /** The listeners of the same name that the compiler has added. */
-        static long overloadsOf(Method method) {
-            return Stream.of(method.getDeclaringClass().getDeclaredMethods())
-                .filter(other -> other.getName().equals(method.getName()) && !other.isSynthetic())
-                .filter(other -> ReflectJvmMapping.getKotlinFunction(other) == null).count();
+        static boolean isOverload(Method method) {
+            return ReflectJvmMapping.getKotlinFunction(method) == null;
         }
 
         static boolean hasDefault(Method method, int index, Consumer<String> warnings) {

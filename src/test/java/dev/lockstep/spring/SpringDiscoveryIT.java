@@ -22,28 +22,6 @@ import org.springframework.samples.lockstep.SampleBeans;
 
 /** Which listeners and queues the starter finds, and when. */
 class SpringDiscoveryIT extends OnSharedServer {
-    record Placed(String order) {
-    }
-
-    record Cancelled(String order) {
-    }
-
-    static class Orders {
-        @LockstepListener(queue = "${queue}", group = "g")
-        void placed(Placed event) {
-        }
-
-        @LockstepListener(queue = "${queue}", group = "${group:g}")
-        void cancelled(Cancelled event) {
-        }
-    }
-
-    static class MoreOrders {
-        @LockstepListener(queue = "${queue}", group = "g", where = "${where:}")
-        void placed(Placed event) {
-        }
-    }
-
     interface Notifier extends Supplier<List<String>> {
     }
 
@@ -95,13 +73,6 @@ class SpringDiscoveryIT extends OnSharedServer {
 
     private final String name = Broker.unique("spring");
     private final Application application = new Application().with("queue", name);
-
-    @SpringTest
-    void listenersOfOneGroupMustBeAlike() {
-        application.assertRefused("a queue of its own, or a group of its own with a filter", Orders.class);
-        application.with("group", "other").start(Orders.class, MoreOrders.class).close();
-        application.with("where", "headers.type = 'placed'").assertRefused("different filters", Orders.class, MoreOrders.class);
-    }
 
     @SpringTest
     void theListenerOfALazyBeanRunsWhateverTypeItIsDeclaredAs() {

@@ -147,7 +147,7 @@ public final class SpringDriver implements RemoteDriver, AutoCloseable {
         @PersistenceContext
         private EntityManager entities;
 
-        @LockstepListener(queue = "unused", mode = Mode.REGULAR)
+        @LockstepListener(queue = "unused-regular", mode = Mode.REGULAR)
         public HandlerResult regular(String text, Delivery delivery) throws Exception {
             return Job.run(text, new Call(delivery, client.queues(), sql, jdbc, Optional.empty()));
         }
@@ -164,13 +164,13 @@ public final class SpringDriver implements RemoteDriver, AutoCloseable {
             return Job.runAll(texts, new Call(transaction, client.queues(), sql, jdbc, Optional.empty()));
         }
 
-        @LockstepListener(queue = "unused")
+        @LockstepListener(queue = "unused-jpa")
         @Transactional("jpa")
         public HandlerResult jpa(String text, Transaction transaction) throws Exception {
             return Job.run(text, new Call(transaction, client.queues(), sql, jpa, Optional.of(entities)));
         }
 
-        @LockstepListener(queue = "unused-lists", messagesPerTransaction = "16")
+        @LockstepListener(queue = "unused-jpa-lists", messagesPerTransaction = "16")
         @Transactional("jpa")
         public HandlerResult jpaLists(List<String> texts, Transaction transaction) throws Exception {
             return Job.runAll(texts, new Call(transaction, client.queues(), sql, jpa, Optional.of(entities)));

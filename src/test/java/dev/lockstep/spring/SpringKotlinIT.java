@@ -125,16 +125,12 @@ class SpringKotlinIT extends OnSharedServer {
     }
 
     @SpringTest
-    void defaultValuesWithOverloadsCauseAWarning() throws Exception {
-        queue.push("a", "headers", Map.of("region", "us", "shop", "s"));
-        try (Output output = new Output()) {
-            assertEquals(List.of("a"), callsOf("Overloaded"));
-            output.assertOneWarning("Remove @JvmOverloads");
-        }
+    void overloadsAreRefusedBecauseTheyWouldShareAGroup() throws Exception {
+        application.assertRefused("Overloaded.run(String), made by @JvmOverloads", listener("Overloaded"));
     }
 
     @SpringTest
-    void soDoesAValueClass() throws Exception {
+    void defaultValuesWithAValueClassCauseAWarning() throws Exception {
         queue.push("a", "headers", Map.of("region", "us"));
         try (Output output = new Output()) {
             assertEquals(List.of("us null"), callsOf("WithValueClass"));
