@@ -2,6 +2,7 @@ package dev.lockstep.worker;
 
 import dev.lockstep.hold.HandlerQueue;
 import dev.lockstep.internal.AckWindow;
+import dev.lockstep.internal.SlotTurns;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;

@@ -8,6 +8,7 @@ import dev.lockstep.internal.CallState;
 import dev.lockstep.internal.HotPartitionDetector;
 import dev.lockstep.internal.LateOutcomes;
 import dev.lockstep.internal.SequentialHandler;
+import dev.lockstep.internal.SlotTurns;
 import dev.lockstep.platform.deployment.PayaraApplication;
 import dev.lockstep.platform.deployment.WildFlyApplication;
 import dev.lockstep.platform.error.FailureLog;

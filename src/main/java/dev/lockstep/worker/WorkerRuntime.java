@@ -5,6 +5,7 @@ import dev.lockstep.hold.HeldMessages;
 import dev.lockstep.hold.LeaseRenewals;
 import dev.lockstep.hold.LeaseService;
 import dev.lockstep.internal.JmsQueues;
+import dev.lockstep.internal.SlotTurns;
 import dev.lockstep.internal.payara.ObserverFlush;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.cell.ServerWide;
@@ -344,7 +345,7 @@ public class WorkerRuntime extends HandlerHost {
 
     /** Which beans hold the turns, if another has long waited for one. */
     public Optional<TurnShortage> shortageOfTurns() {
-        return sharedTurns.shortage();
+        return sharedTurns.longWait().map(TurnShortage::of);
     }
 
     private synchronized List<Worker> all() {

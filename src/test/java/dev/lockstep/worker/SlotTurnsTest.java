@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.internal.PrefetchPolicy;
+import dev.lockstep.internal.SlotTurns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -85,6 +86,29 @@ class SlotTurnsTest {
     }
 
     @Test
+    void noMoreTurnsAreKeptThanOtherBeansCanUse() {
+        turns.setLimit(9, 1);
+        ask(1, 10);
+        assertEquals(8, begun.size());
+
+        turns.setLimit(9, 0);
+        assertEquals(9, begun.size());
+    }
+
+    @Test
+    void aCancelledTurnLeavesTheLineOrMakesRoomOnce() {
+        turns.setLimit(1);
+        SlotTurns.Turn running = ask(1);
+        SlotTurns.Turn gone = ask(2);
+        List<SlotTurns.Turn> two = ask(3, 2);
+        ask(4);
+
+        List.of(gone, two.get(0), running, running, gone).forEach(SlotTurns.Turn::cancel);
+        assertEquals(List.of(1, 3), begun);
+        assertEquals("bean3 (1)", turns.holders());
+    }
+
+    @Test
     void aBeanGetsAllItsTurnsOnceOthersLeaveRoom() {
         turns.setLimit(6);
         List<SlotTurns.Turn> first = ask(1, 4);
@@ -112,18 +136,18 @@ class SlotTurnsTest {
         ask(1, 4);
         SlotTurns.Turn brief = ask(2);
         now.addAndGet(SlotTurns.LONG_WAIT.toNanos());
-        assertEquals(Optional.empty(), turns.shortage(), "a bean that has turns only waits for more");
+        assertEquals(Optional.empty(), turns.longWait(), "a bean that has turns only waits for more");
 
         ask(3);
         now.addAndGet(SlotTurns.LONG_WAIT.toNanos() - 1);
-        assertEquals(Optional.empty(), turns.shortage());
+        assertEquals(Optional.empty(), turns.longWait());
         now.incrementAndGet();
-        String text = turns.shortage().orElseThrow().text();
+        String text = TurnShortage.of(turns.longWait().orElseThrow()).text();
         assertTrue(text.startsWith("The bean bean3 has waited for a turn for 10 seconds. The turns are held by bean1 (2), bean2 (1)."),
             text);
 
         brief.end();
-        assertEquals(Optional.empty(), turns.shortage());
+        assertEquals(Optional.empty(), turns.longWait());
     }
 
     /** Each bean has one slot. The model is a list of those that run, and a list of those that wait. */

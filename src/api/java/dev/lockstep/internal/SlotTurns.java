@@ -1,6 +1,5 @@
-package dev.lockstep.worker;
+package dev.lockstep.internal;
 
-import dev.lockstep.internal.PrefetchPolicy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,44 +13,59 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Limits how many slots work at once. The beans form a line, and one whose turn begins or ends goes to its end. A third of the turns is
- * kept for beans that hold none. No thread waits for a turn.
+ * kept for beans that hold none. No thread waits here. A bean is a message-driven bean in the server, or a listener of Spring.
  */
 @NullMarked
-final class SlotTurns {
-    static final int UNLIMITED = Integer.MAX_VALUE;
+public final class SlotTurns {
+    public static final int UNLIMITED = Integer.MAX_VALUE;
     /** A bean that has had no turn for so long is reported. */
-    static final Duration LONG_WAIT = Duration.ofSeconds(10);
+    public static final Duration LONG_WAIT = Duration.ofSeconds(10);
+
+    /** A bean that waits, and the {@link #holders} at that time. */
+    public record LongWait(String bean, String queue, Duration waited, String holders) {
+    }
 
     private final LongSupplier nanoTime;
     private final Set<Bean> line = new LinkedHashSet<>();
     private final Set<Bean> holders = new LinkedHashSet<>();
     private int limit = UNLIMITED;
+    private int kept;
     private int taken;
     /** Read after each message, so it needs no lock. */
     private volatile boolean isCrowded;
 
-    SlotTurns(LongSupplier nanoTime) {
+    public SlotTurns(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }
 
     /** Running turns go on, also beyond a lower limit. */
-    void setLimit(int most) {
-        change(() -> limit = most);
+    public void setLimit(int most) {
+        setLimit(most, most);
     }
 
-    Bean newBean(String name, String queue) {
+    /** The same, but it keeps at most so many turns for beans that hold none, because there are no more of them. */
+    public void setLimit(int most, int mostKept) {
+        change(() -> {
+            limit = most;
+            kept = Math.min(most / 3, mostKept);
+        });
+    }
+
+    public Bean newBean(String name, String queue) {
         return new Bean(name, queue);
     }
 
-    /** Names the holders of the turns, if a bean has waited long without any. */
-    synchronized Optional<TurnShortage> shortage() {
+    /** Empty unless a bean has waited long without any turn. */
+    public synchronized Optional<LongWait> longWait() {
         long now = nanoTime.getAsLong();
         return line.stream().filter(bean -> bean.held == 0 && now - bean.waitsSince >= LONG_WAIT.toNanos()).findFirst()
-            .map(bean -> new TurnShortage(bean.queue, "The bean " + bean.name + " has waited for a turn for "
-                + Duration.ofNanos(now - bean.waitsSince).toSeconds() + " seconds. The turns are held by "
-                + holders.stream().sorted(Comparator.comparingInt(holder -> -holder.held))
-                    .map(holder -> holder.name + " (" + holder.held + ")").collect(Collectors.joining(", "))
-                + ". Give what they wait for a timeout, give the waiting bean a maxSession, or raise LOCKSTEP_POOL_MAX"));
+            .map(bean -> new LongWait(bean.name, bean.queue, Duration.ofNanos(now - bean.waitsSince), holders()));
+    }
+
+    /** Names the beans that hold turns, and how many, beginning with the most. */
+    public synchronized String holders() {
+        return holders.stream().sorted(Comparator.comparingInt(holder -> -holder.held))
+            .map(holder -> holder.name + " (" + holder.held + ")").collect(Collectors.joining(", "));
     }
 
     private void change(Runnable change) {
@@ -68,12 +82,12 @@ final class SlotTurns {
     }
 
     private Optional<Turn> next() {
-        return line.stream().filter(bean -> taken < (bean.held == 0 ? limit : limit - limit / 3)).findFirst()
+        return line.stream().filter(bean -> taken < (bean.held == 0 ? limit : limit - kept)).findFirst()
             .map(bean -> bean.waiting.iterator().next());
     }
 
     /** The slots of one bean. They get their turns in the order of asking. */
-    final class Bean {
+    public final class Bean {
         private final String name;
         private final String queue;
         private final Set<Turn> waiting = new LinkedHashSet<>();
@@ -85,8 +99,16 @@ final class SlotTurns {
             this.queue = queue;
         }
 
-        /** @param begin runs once, on the thread that makes room for the turn. It must be short, and must not throw */
-        Turn newTurn(Runnable begin) {
+        public String name() {
+            return name;
+        }
+
+        /**
+         * Returns a turn that has not asked yet.
+         *
+         * @param begin runs once, on the thread that makes room for the turn. It must be short, and must not throw
+         */
+        public Turn newTurn(Runnable begin) {
             return new Turn(this, begin);
         }
 
@@ -110,7 +132,7 @@ final class SlotTurns {
     }
 
     /** One turn of a slot. Its holder must end it. */
-    final class Turn {
+    public final class Turn {
         private final Bean bean;
         private final Runnable begin;
         private volatile boolean isTaken;
@@ -122,7 +144,7 @@ final class SlotTurns {
         }
 
         /** Joins the line. The turn may begin before this returns. */
-        void ask() {
+        public void ask() {
             change(() -> {
                 bean.waiting.add(this);
                 bean.joinLine();
@@ -130,7 +152,7 @@ final class SlotTurns {
         }
 
         /** Begins a waiting turn at once, beyond the limit. It is for a slot that only has to stop. */
-        void skipLine() {
+        public void skipLine() {
             synchronized (SlotTurns.this) {
                 if (!bean.waiting.contains(this)) {
                     return;
@@ -148,12 +170,22 @@ final class SlotTurns {
         }
 
         /** Whether its slot may take another message. While others wait, a turn lasts for a time slice. */
-        boolean mayGoOn() {
+        public boolean mayGoOn() {
             return isTaken && (!isCrowded || nanoTime.getAsLong() - takenAt < PrefetchPolicy.TIME_SLICE.toNanos());
         }
 
+        /** Leaves the line, or ends the turn if it has begun. */
+        public void cancel() {
+            synchronized (SlotTurns.this) {
+                if (bean.waiting.remove(this) && bean.waiting.isEmpty()) {
+                    line.remove(bean);
+                }
+            }
+            end();
+        }
+
         /** Does nothing unless the turn has begun and has not ended. */
-        void end() {
+        public void end() {
             change(() -> {
                 if (isTaken) {
                     isTaken = false;
