@@ -41,6 +41,7 @@ import org.junit.platform.suite.api.Suite;
     "dev.lockstep.spring.SpringOwnBeansIT",
     "dev.lockstep.spring.SpringParametersIT",
     "dev.lockstep.spring.SpringPayloadsIT",
+    "dev.lockstep.spring.SpringPoolIT",
     "dev.lockstep.spring.SpringProgramsIT",
     "dev.lockstep.spring.SpringPushAllIT",
     "dev.lockstep.spring.SpringRecipesIT",

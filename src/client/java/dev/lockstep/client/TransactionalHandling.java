@@ -2,6 +2,7 @@ package dev.lockstep.client;
 
 import dev.lockstep.client.AckingTransaction.Plan;
 import dev.lockstep.client.Assignment.Turn;
+import dev.lockstep.client.internal.PoolTurn;
 import dev.lockstep.client.internal.ResultAcks;
 import dev.lockstep.internal.LateOutcomes;
 import dev.lockstep.step.Ack;
@@ -29,11 +30,13 @@ final class TransactionalHandling implements Consumer.Handler {
 
     private final Plan plan;
     private final Completer completer;
+    private final PoolTurn.Source pool;
     private final LateOutcomes<Unreported> unreported = new LateOutcomes<>();
 
     TransactionalHandling(Plan plan, Completer completer) {
         this.plan = plan;
         this.completer = completer;
+        this.pool = plan.transactions() instanceof PoolTurn.Source shared ? shared : () -> PoolTurn.RESERVED;
     }
 
     /** The only loop: a message that has to run again goes back into the assignment. */
@@ -41,8 +44,8 @@ final class TransactionalHandling implements Consumer.Handler {
     public void handle(Assignment assignment) {
         for (Optional<Turn> turn = assignment.next(); turn.isPresent(); turn = assignment.next()) {
             Delivery delivery = new Delivery(assignment, turn.get());
-            if (!delivery.reportEarlierOutcome()) {
-                delivery.run();
+            if (!delivery.reportEarlierOutcome() && !delivery.run()) {
+                return;
             }
         }
     }
@@ -55,7 +58,7 @@ final class TransactionalHandling implements Consumer.Handler {
         private final Ack ack;
         private final Settlement settlement;
         /** Renewals leave the message out while its ack in SQL locks it. */
-        private final long leaseEndsAt;
+        private volatile long leaseEndsAt;
         private volatile Runnable ended = () -> { };
 
         Delivery(Assignment assignment, Turn turn) {
@@ -77,12 +80,22 @@ final class TransactionalHandling implements Consumer.Handler {
             return remainder.isPresent();
         }
 
-        void run() {
-            ended = unreported.begin(leased.id(), leased.received().attempt());
-            end(new AckingTransaction(plan, assignment, turn, settlement.mdc(), timedOut -> {
-                end(timedOut);
-                handle(assignment);
-            }).execute());
+        /** Returns false if the message has waited for the pool in vain. Reports and pauses follow after its turn there. */
+        boolean run() {
+            Attempt attempt;
+            try (PoolTurn poolTurn = pool.ask()) {
+                if (!assignment.awaitPool(poolTurn, turn)) {
+                    return false;
+                }
+                leaseEndsAt = leased.lease().endsAt();
+                ended = unreported.begin(leased.id(), leased.received().attempt());
+                attempt = new AckingTransaction(plan, assignment, turn, settlement.mdc(), timedOut -> {
+                    end(timedOut);
+                    handle(assignment);
+                }).execute();
+            }
+            end(attempt);
+            return true;
         }
 
         private void end(Attempt attempt) {

@@ -1,6 +1,7 @@
 package dev.lockstep.spring;
 
 import dev.lockstep.client.Transactor;
+import dev.lockstep.client.internal.PoolTurn;
 import dev.lockstep.client.internal.ResultAcks;
 import dev.lockstep.jms.message.JmsDelivery;
 import dev.lockstep.jms.message.JmsMessage;
@@ -30,7 +31,7 @@ import org.springframework.transaction.UnexpectedRollbackException;
 /** Runs each call of a JMS listener in one transaction, which begins with its ack and includes its reply. */
 @NullMarked
 record AtomicJmsListener(String name, Object listener, BooleanSupplier accepts, SpringTransactor transactions, SqlPushes sql,
-                         JmsOutcomes outcomes) implements SessionAwareMessageListener<Message> {
+                         JmsOutcomes outcomes, JmsTurns turns) implements SessionAwareMessageListener<Message> {
     private static final Log LOG = LogFactory.getLog(AtomicJmsListener.class);
     private static final String CONFLICT = "40001|40P01";
     private static final String DISCONNECT = "08...|57P0[123]";
@@ -38,10 +39,10 @@ record AtomicJmsListener(String name, Object listener, BooleanSupplier accepts, 
 
     /** Also takes over the rejection of messages during a stop, because the container's rollback would count as an attempt. */
     static void install(String name, AbstractMessageListenerContainer container, boolean acceptsWhileStopping,
-                        SpringTransactor transactions, SqlPushes sql, JmsOutcomes outcomes) {
+                        SpringTransactor transactions, SqlPushes sql, JmsOutcomes outcomes, JmsTurns turns) {
         container.setAcceptMessagesWhileStopping(true);
         container.setMessageListener(new AtomicJmsListener(name, Objects.requireNonNull(container.getMessageListener()),
-            () -> acceptsWhileStopping || container.isRunning(), transactions, sql, outcomes));
+            () -> acceptsWhileStopping || container.isRunning(), transactions, sql, outcomes, turns));
     }
 
     @Override
@@ -100,8 +101,14 @@ record AtomicJmsListener(String name, Object listener, BooleanSupplier accepts, 
 
         /** Throws no {@code JMSException}, because the container would take that for a broken connection. */
         void runInOwnTransaction() {
-            try {
-                outcomes.observer().around(transactions).transact(this);
+            boolean mayRun;
+            try (PoolTurn turn = turns.ask()) {
+                mayRun = turns.await(turn, message);
+                if (mayRun) {
+                    outcomes.observer().around(transactions).transact(this);
+                } else {
+                    delivery.excuse();
+                }
             } catch (RuntimeException | Error e) {
                 giveBack(e);
                 throw e;
@@ -109,7 +116,7 @@ record AtomicJmsListener(String name, Object listener, BooleanSupplier accepts, 
                 giveBack(e);
                 throw new ListenerExecutionFailedException("the transaction of the JMS listener " + name + " has failed", e);
             }
-            delivery.end(true);
+            delivery.end(mayRun);
         }
 
         private void giveBack(Throwable failure) {

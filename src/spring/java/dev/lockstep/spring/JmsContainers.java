@@ -1,6 +1,7 @@
 package dev.lockstep.spring;
 
 import dev.lockstep.jms.broker.Transport;
+import dev.lockstep.spring.PoolDivision.Demand;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import jakarta.jms.Session;
@@ -17,7 +18,6 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.jms.listener.AbstractMessageListenerContainer;
-import org.springframework.jms.listener.DefaultMessageListenerContainer;
 import org.springframework.jms.listener.MessageListenerContainer;
 import org.springframework.jms.listener.SessionAwareMessageListener;
 import org.springframework.transaction.TransactionDefinition;
@@ -96,6 +96,9 @@ final class JmsContainers implements BeanPostProcessor, SmartLifecycle {
                     wrap(listener.get(), ofListener);
                     waiting = Optional.empty();
                     joined = Optional.ofNullable(container.getMessageListener());
+                    if (isRunning) {
+                        dividePool();
+                    }
                 }
             });
         }
@@ -112,13 +115,14 @@ final class JmsContainers implements BeanPostProcessor, SmartLifecycle {
             }
             Assert.isTrue(container.isAcknowledgeAfterListener(), MANUAL_ACKS);
             SpringTransactor transactor = transactions.transactor(name, asked, factories::sql);
-            factories.acks().requireAcksIn(transactor);
+            factories.acks().requireAcksIn(pool().checks().around(transactor));
             method.ifPresent(JmsMethod::guard);
             if (!(joined.orElse(null) instanceof AtomicJmsListener)) {
                 acceptsWhileStopping = container.isAcceptMessagesWhileStopping();
             }
             container.setMessageListener(listener);
-            AtomicJmsListener.install(name, container, acceptsWhileStopping, transactor, factories.sql(), outcomes(asked));
+            AtomicJmsListener.install(name, container, acceptsWhileStopping, transactor, factories.sql(), outcomes(asked),
+                JmsTurns.of(name, container, pool().turns()));
         }
 
         private JmsOutcomes outcomes(TransactionAttribute asked) {
@@ -135,9 +139,8 @@ final class JmsContainers implements BeanPostProcessor, SmartLifecycle {
             }
         }
 
-        private int connections() {
-            int atOnce = container instanceof DefaultMessageListenerContainer polling ? polling.getMaxConcurrentConsumers() : 1;
-            return joined.orElse(null) instanceof AtomicJmsListener ? atOnce : 0;
+        private Optional<Demand> demand() {
+            return joined.filter(AtomicJmsListener.class::isInstance).map(_ -> JmsTurns.demandOf(container));
         }
     }
 
@@ -223,15 +226,19 @@ final class JmsContainers implements BeanPostProcessor, SmartLifecycle {
             one.join(Optional.empty());
             one.overrideAcceptance(true);
         }
-        int atOnce = adopted.stream().mapToInt(Adopted::connections).sum();
-        if (atOnce > 0) {
-            ListenerStarter.sizeOfPool(ListenerStarter.pools(beans), factories.sql().database())
-                .filter(size -> size < atOnce + ListenerStarter.SPARE_CONNECTIONS)
-                .ifPresent(size -> LOG.warn("The pool has " + size + " connections, but the JMS listeners may run " + atOnce + " calls at"
-                    + " once, and each takes one, or two with REQUIRES_NEW. Raise spring.datasource.hikari.maximum-pool-size, or lower the"
-                    + " concurrency"));
+        if (!adopted.isEmpty()) {
+            dividePool();
         }
         isRunning = true;
+    }
+
+    private ListenerPool pool() {
+        return beans.getBean(LockstepListeners.class).discovery().pool();
+    }
+
+    private void dividePool() {
+        pool().admitContainers(adopted.stream().map(Adopted::demand).flatMap(Optional::stream).toList());
+        pool().divide();
     }
 
     @Override

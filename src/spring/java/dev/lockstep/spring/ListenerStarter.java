@@ -6,52 +6,21 @@ import dev.lockstep.client.RemoteLockstep.Consuming;
 import dev.lockstep.client.Subscription;
 import dev.lockstep.internal.PayloadCodecs;
 import dev.lockstep.spring.ListenerDiscovery.Listener;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
-import java.util.function.Supplier;
-import javax.sql.DataSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
-import org.springframework.beans.factory.BeanFactory;
-import org.springframework.boot.jdbc.metadata.CompositeDataSourcePoolMetadataProvider;
-import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadata;
-import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /** Checks that listeners can run, and starts their consumers. */
 @NullMarked
-record ListenerStarter(LockstepClient client, DataSourcePoolMetadataProvider pools, ApplicationCodec codec, boolean usesVirtualThreads) {
+record ListenerStarter(LockstepClient client, ApplicationCodec codec, boolean usesVirtualThreads) {
     private static final Log LOG = LogFactory.getLog(LockstepListener.class);
-    /** For the rest of the application, and for a second transaction of a listener. */
-    static final int SPARE_CONNECTIONS = 2;
     private static final ThreadLocal<Boolean> IS_LISTENER_THREAD = ThreadLocal.withInitial(() -> false);
 
     static boolean isListenerThread() {
         return IS_LISTENER_THREAD.get();
-    }
-
-    static DataSourcePoolMetadataProvider pools(BeanFactory beans) {
-        return new CompositeDataSourcePoolMetadataProvider(
-            beans.getBeanProvider(DataSourcePoolMetadataProvider.class).orderedStream().toList());
-    }
-
-    /** Empty if the pool is unknown, or has no limit. */
-    static Optional<Integer> sizeOfPool(DataSourcePoolMetadataProvider pools, DataSource database) {
-        return Optional.ofNullable(pools.getDataSourcePoolMetadata(database)).map(DataSourcePoolMetadata::getMax).filter(size -> size > 0);
-    }
-
-    void requireConnections(List<Listener> listeners, Supplier<DataSource> database) {
-        int atOnce = listeners.stream().mapToInt(Listener::connections).sum();
-        Integer size = atOnce == 0 ? null : sizeOfPool(pools, database.get()).orElse(null);
-        if (size != null && size < atOnce + SPARE_CONNECTIONS) {
-            throw new IllegalStateException("the pool has " + size + " connections, but needs " + (atOnce + SPARE_CONNECTIONS) + ": "
-                + atOnce + " for listeners, and " + SPARE_CONNECTIONS + " for everything else. Raise"
-                + " spring.datasource.hikari.maximum-pool-size, lower the concurrency, or use mode = REGULAR for listeners that need no"
-                + " transaction");
-        }
     }
 
     /** Throws if the server rejects the listener's filter. Other failures may pass, and the consumer reports them. */

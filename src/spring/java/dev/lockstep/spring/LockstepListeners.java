@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -46,6 +47,10 @@ public final class LockstepListeners implements SmartInitializingSingleton, Smar
                 declarations.watch(consumers.keySet());
             }
             declarations.declare();
+            if (isAutoStartup()) {
+                // JMS listeners may start first, and must not take the connections of these
+                admit(listeners.stream());
+            }
         }
     }
 
@@ -72,7 +77,8 @@ public final class LockstepListeners implements SmartInitializingSingleton, Smar
 
     private synchronized void startConsumers(List<Listener> chosen) {
         List<Listener> stopped = chosen.stream().filter(one -> !consumers.containsKey(one)).toList();
-        starter.requireConnections(Stream.concat(stopped.stream(), consumers.keySet().stream()).toList(), () -> discovery.sql().database());
+        admit(Stream.concat(stopped.stream(), consumers.keySet().stream()));
+        discovery.pool().divide();
         if (declarations.failure().isEmpty()) {
             stopped.forEach(starter::registerGroup);
         }
@@ -83,6 +89,10 @@ public final class LockstepListeners implements SmartInitializingSingleton, Smar
             throw e;
         }
         isRunning = true;
+    }
+
+    private void admit(Stream<Listener> running) {
+        discovery.pool().admitListeners(running.map(Listener::demand).flatMap(Optional::stream).toList());
     }
 
     /** Stops consuming, and waits for running listeners to return. Do not call this method from a listener. */

@@ -110,6 +110,7 @@ public final class SpringDriver implements RemoteDriver, AutoCloseable {
     @Override
     public void assertPoolIsIdle() {
         assertEquals(0, context.getBean(AdjustablePool.class).busyConnections(), "busy connections");
+        assertEquals("", context.getBean(LockstepListeners.class).discovery().pool().turns().holders(), "holders of turns");
     }
 
     @Override

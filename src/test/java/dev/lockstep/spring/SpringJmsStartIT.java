@@ -161,7 +161,7 @@ class SpringJmsStartIT extends OnSharedServer {
         application().assertRefused("Make it a bean of its own", HiddenFactory.class);
         try (Output output = new Output(); ConfigurableApplicationContext context =
                 application().with("spring.datasource.hikari.maximum-pool-size", 2).start(OwnFactory.class, Listener.class)) {
-            assertEquals(1, output.linesWith("The pool has 2 connections, but the JMS listeners may run 3").size());
+            assertEquals(1, output.linesWith("The pool has 2 connections, but needs 3").size());
             sendTwo(context);
             await().until(() -> context.getBean(Listener.class).got.equals(List.of("kept true")));
         }
