@@ -6,6 +6,7 @@ import dev.lockstep.client.RemoteLockstep.Consuming;
 import dev.lockstep.client.Subscription;
 import dev.lockstep.internal.PayloadCodecs;
 import dev.lockstep.spring.ListenerDiscovery.Listener;
+import java.util.List;
 import java.util.concurrent.ThreadFactory;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -23,13 +24,23 @@ record ListenerStarter(LockstepClient client, ApplicationCodec codec, boolean us
         return IS_LISTENER_THREAD.get();
     }
 
-    /** Throws if the server rejects the listener's filter. Other failures may pass, and the consumer reports them. */
-    void registerGroup(Listener listener) {
+    /** Throws if the server rejects a listener's filter. Other failures may pass, and the consumers report them. */
+    void registerGroups(List<Listener> listeners) {
+        for (Listener listener : listeners) {
+            if (!registerGroup(listener)) {
+                return;
+            }
+        }
+    }
+
+    /** Returns false if no server has answered. Each further listener would wait for that again. */
+    private boolean registerGroup(Listener listener) {
         Subscription subscription = listener.subscription();
         try {
             if (!subscription.group().isEmpty()) {
                 client.registerGroup(subscription);
             }
+            return true;
         } catch (CallFailedException e) {
             String refusal = "the @LockstepListener " + listener.name() + " is refused: its where ";
             switch (e.code()) {
@@ -38,6 +49,7 @@ record ListenerStarter(LockstepClient client, ApplicationCodec codec, boolean us
                     + " on the queue " + subscription.queue() + ": " + e.getMessage() + " (docs/filters.md#changing-a-filter)", e);
                 default -> LOG.debug("The group of " + listener.name() + " is left to its first pop", e);
             }
+            return e.status() != 0;
         }
     }
 

@@ -80,7 +80,7 @@ public final class LockstepListeners implements SmartInitializingSingleton, Smar
         admit(Stream.concat(stopped.stream(), consumers.keySet().stream()));
         discovery.pool().divide();
         if (declarations.failure().isEmpty()) {
-            stopped.forEach(starter::registerGroup);
+            starter.registerGroups(stopped);
         }
         try {
             stopped.forEach(one -> consumers.put(one, starter.start(one)));

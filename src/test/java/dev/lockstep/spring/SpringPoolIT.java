@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.lockstep.client.Gateway;
 import dev.lockstep.client.TransactionalHandler.Transaction;
 import dev.lockstep.step.Ack;
 import dev.lockstep.testing.TestQueue;
 import jakarta.jms.ConnectionFactory;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -387,6 +389,24 @@ class SpringPoolIT extends OnSharedServer {
                 return running.gate().inside.get() == 9;
             });
             assertTrue(mostInUse.get() <= 4, mostInUse + " connections were in use");
+        }
+    }
+
+    @SpringTest
+    void theStartWaitsOnlyOnceForAServerThatHasFallenSilent() throws IOException {
+        String check = "/pull/check";
+        try (Gateway gateway = new Gateway(); Running running = new Running(application(9).with("lockstep.listener.auto-startup", false)
+                .with("lockstep.url", "http://localhost:" + gateway.port()).start(Services.class))) {
+            gateway.hold(check);
+            running.context().getBean(LockstepListeners.class).start();
+            // each consumer checks its group again before its first pop
+            await().until(() -> gateway.calls(check) >= 1 + 9);
+            long calls = gateway.calls(check);
+            gateway.letGo();
+            assertEquals(1 + 9, calls);
+
+            events.push("event");
+            running.awaitCalls(8, 1);
         }
     }
 
