@@ -1,10 +1,16 @@
 package dev.lockstep.step;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
+import java.lang.reflect.Member;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,6 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Handles payload classes that were written for another JSON library. Lockstep's libraries call this class; applications need not. */
 @NullMarked
@@ -36,7 +43,7 @@ public final class ForeignMappings {
     /**
      * Warns once if Jackson maps a bean in another way than its author expects.
      *
-     * @param properties their names in JSON, by their names in Java
+     * @param properties their names in JSON, by their names in Java. An alias is its own key
      */
     public static void check(Class<?> bean, Map<String, String> properties) {
         check(bean, true, properties);
@@ -64,6 +71,33 @@ public final class ForeignMappings {
             .filter(annotation -> !isMatched(annotation, member, properties))
             .map(annotation -> name(annotation) + (member instanceof Constructor ? "" : " on " + Members.name(member))));
         return Stream.concat(ofClass, ofMembers).distinct().sorted().toList();
+    }
+
+    /**
+     * Returns the further names under which a property is read, if {@code JsonbProperty} gives it one. They include those of
+     * {@link JsonAlias}.
+     *
+     * @param mutator a field, a setter or a creator
+     * @param parameter its place in a creator
+     */
+    public static List<String> aliasesOf(@Nullable Member mutator, int parameter) {
+        AnnotatedElement own = switch (mutator) {
+            case Field field -> field;
+            case Method setter when !Modifier.isStatic(setter.getModifiers()) -> setter;
+            case Executable creator when parameter < creator.getParameterCount() -> creator.getParameters()[parameter];
+            case null, default -> null;
+        };
+        if (own == null || mutator == null) {
+            return List.of();
+        }
+        List<AnnotatedElement> members = Stream.concat(Stream.of(own), Members.of(mutator.getDeclaringClass())
+            .filter(member -> (member instanceof Field || member instanceof Method) && Members.name(member).equals(Members.name(own))))
+            .toList();
+        List<String> names = members.stream().flatMap(ForeignMappings::ofJsonB).filter(one -> name(one).equals("@JsonbProperty"))
+            .map(ForeignMappings::value).filter(name -> !name.isEmpty()).toList();
+        return names.isEmpty() ? names : Stream.concat(names.stream(), members.stream()
+            .flatMap(member -> Stream.of(member.getAnnotationsByType(JsonAlias.class))).flatMap(alias -> Stream.of(alias.value())))
+            .distinct().toList();
     }
 
     static boolean isTransient(AnnotatedElement member) {

@@ -35,9 +35,11 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -78,9 +80,16 @@ final class ForeignModule extends SimpleModule {
 
     private static void check(MapperConfig<?> config, BeanDescription bean) {
         Set<String> ignored = config.getAnnotationIntrospector().findPropertyIgnoralByName(config, bean.getClassInfo()).getIgnored();
-        ForeignMappings.check(bean.getBeanClass(), config instanceof SerializationConfig, bean.findProperties().stream()
-            .filter(property -> !ignored.contains(property.getName()))
-            .collect(Collectors.toMap(BeanPropertyDefinition::getInternalName, BeanPropertyDefinition::getName, (first, other) -> first)));
+        Map<String, String> properties = new HashMap<>();
+        for (BeanPropertyDefinition property : bean.findProperties()) {
+            if (!ignored.contains(property.getName())) {
+                properties.putIfAbsent(property.getInternalName(), property.getName());
+                Optional.ofNullable(property.getMutator()).filter(_ -> config instanceof DeserializationConfig)
+                    .map(config.getAnnotationIntrospector()::findPropertyAliases).orElse(List.of())
+                    .forEach(alias -> properties.putIfAbsent(alias.getSimpleName(), alias.getSimpleName()));
+            }
+        }
+        ForeignMappings.check(bean.getBeanClass(), config instanceof SerializationConfig, properties);
     }
 
     private static final class CheckWritten extends BeanSerializerModifier {

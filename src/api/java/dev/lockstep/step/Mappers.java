@@ -6,13 +6,13 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import com.fasterxml.jackson.databind.util.LRUMap;
 import com.fasterxml.jackson.databind.util.LookupCache;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import dev.lockstep.internal.CompleteReads;
 import dev.lockstep.internal.WriteLosses;
 import java.lang.ref.SoftReference;
 import java.util.Collections;
@@ -76,10 +76,11 @@ final class Mappers {
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-            .addModules(WriteLosses.module(), new ReadLosses(), new ForeignModule());
+            .addModules(WriteLosses.module(), new ReadLosses(), new CompleteReads(), new ForeignModule());
         addIfPresent(() -> JavaTime.addTo(mapper));
         addIfPresent(() -> Optionals.addTo(mapper));
-        return mapper.build().setAnnotationIntrospectors(new JsonbTransients(), new JacksonAnnotationIntrospector());
+        JsonMapper built = mapper.build();
+        return built.setAnnotationIntrospectors(new JsonbTransients(), built.getDeserializationConfig().getAnnotationIntrospector());
     }
 
     /** A server without a module can still write everything but its types, which Jackson then refuses. */

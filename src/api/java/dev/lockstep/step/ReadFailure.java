@@ -127,7 +127,7 @@ public final class ReadFailure {
     }
 
     private String reason() {
-        if (failure instanceof Explained) {
+        if (failure instanceof Explained || is("LostFieldException")) {
             return message;
         }
         if (is("InvalidDefinitionException")) {

@@ -14,6 +14,6 @@ interface AdjustableConverter extends PayloadConverter {
     /** Reads no decimal as a whole number, not even 10.0. */
     AdjustableConverter refusingDecimals();
 
-    /** Refuses to write a value that would lose a field's value, and reports such a class when it first reads it. */
-    AdjustableConverter reportingTo(DroppedFields dropped);
+    /** Refuses to write or read a value that would lose a field's value. */
+    AdjustableConverter keepingFields();
 }

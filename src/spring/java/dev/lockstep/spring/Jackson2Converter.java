@@ -1,14 +1,9 @@
 package dev.lockstep.spring;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.BeanDescription;
-import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.deser.BeanDeserializerBuilder;
-import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import dev.lockstep.internal.HiddenFields;
+import dev.lockstep.internal.CompleteReads;
 import dev.lockstep.internal.WriteLosses;
 import dev.lockstep.step.ForeignMappings;
 import java.lang.reflect.Type;
@@ -45,19 +40,7 @@ record Jackson2Converter(ObjectMapper mapper) implements AdjustableConverter {
     }
 
     @Override
-    public AdjustableConverter reportingTo(DroppedFields dropped) {
-        SimpleModule module = new SimpleModule(DroppedFields.class.getName());
-        module.setDeserializerModifier(new BeanDeserializerModifier() {
-            @Override
-            public BeanDeserializerBuilder updateBuilder(DeserializationConfig config, BeanDescription bean,
-                                                         BeanDeserializerBuilder builder) {
-                // otherwise a creator gets the whole value
-                if (builder.getProperties().hasNext() || builder.getValueInstantiator().canCreateUsingDefault()) {
-                    dropped.report(bean.getBeanClass(), HiddenFields.of(config, bean));
-                }
-                return builder;
-            }
-        });
-        return new Jackson2Converter(mapper.copy().registerModules(module, WriteLosses.module()));
+    public AdjustableConverter keepingFields() {
+        return new Jackson2Converter(mapper.copy().registerModules(new CompleteReads(), WriteLosses.module()));
     }
 }

@@ -20,8 +20,6 @@ import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.cfg.MapperConfig;
-import tools.jackson.databind.deser.BeanDeserializerBuilder;
-import tools.jackson.databind.deser.ValueDeserializerModifier;
 import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.exc.ValueInstantiationException;
 import tools.jackson.databind.introspect.AnnotatedMember;
@@ -76,29 +74,9 @@ record Jackson3Converter(JsonMapper mapper) implements AdjustableConverter {
     }
 
     @Override
-    public AdjustableConverter reportingTo(DroppedFields dropped) {
-        return new Jackson3Converter(mapper.rebuild().addModule(new SimpleModule(DroppedFields.class.getName())
-            .setSerializerModifier(new Jackson3WriteLosses()).setDeserializerModifier(new Reading(dropped))).build());
-    }
-
-    private static final class Reading extends ValueDeserializerModifier {
-        private static final long serialVersionUID = 1;
-
-        private final transient DroppedFields dropped;
-
-        Reading(DroppedFields dropped) {
-            this.dropped = dropped;
-        }
-
-        @Override
-        public BeanDeserializerBuilder updateBuilder(DeserializationConfig config, BeanDescription.Supplier bean,
-                                                     BeanDeserializerBuilder builder) {
-            // otherwise a creator gets the whole value
-            if (builder.getProperties().hasNext() || builder.getValueInstantiator().canCreateUsingDefault()) {
-                dropped.report(bean.getBeanClass(), hiddenFields(config, bean.get()));
-            }
-            return builder;
-        }
+    public AdjustableConverter keepingFields() {
+        SimpleModule writes = new SimpleModule(Jackson3WriteLosses.class.getName()).setSerializerModifier(new Jackson3WriteLosses());
+        return new Jackson3Converter(mapper.rebuild().addModules(new Jackson3CompleteReads(), writes).build());
     }
 
     /** What {@link HiddenFields#of} is for Jackson 2. */

@@ -5,10 +5,11 @@ import dev.lockstep.step.ForeignMappings;
 import dev.lockstep.step.JsonTree;
 import java.io.StringWriter;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
@@ -69,8 +70,16 @@ final class Jackson3ForeignModule extends SimpleModule {
 
     private static void check(MapperConfig<?> config, BeanDescription bean) {
         Set<String> ignored = config.getAnnotationIntrospector().findPropertyIgnoralByName(config, bean.getClassInfo()).getIgnored();
-        ForeignMappings.check(bean.getBeanClass(), bean.findProperties().stream().filter(property -> !ignored.contains(property.getName()))
-            .collect(Collectors.toMap(BeanPropertyDefinition::getInternalName, BeanPropertyDefinition::getName, (first, other) -> first)));
+        Map<String, String> properties = new HashMap<>();
+        for (BeanPropertyDefinition property : bean.findProperties()) {
+            if (!ignored.contains(property.getName())) {
+                properties.putIfAbsent(property.getInternalName(), property.getName());
+                Optional.ofNullable(property.getMutator()).filter(_ -> config instanceof DeserializationConfig)
+                    .map(mutator -> config.getAnnotationIntrospector().findPropertyAliases(config, mutator)).orElse(List.of())
+                    .forEach(alias -> properties.putIfAbsent(alias.getSimpleName(), alias.getSimpleName()));
+            }
+        }
+        ForeignMappings.check(bean.getBeanClass(), properties);
     }
 
     private static final class CheckWritten extends ValueSerializerModifier {

@@ -41,7 +41,7 @@ final class LossChecks {
         Set<String> properties = Binder.get(beans.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME, Environment.class))
             .bind(origin.contains(".jackson2.") ? "spring.jackson2" : "spring.jackson", Bindable.mapOf(String.class, String.class))
             .orElseGet(Map::of).keySet();
-        AdjustableConverter checked = original.reportingTo(new DroppedFields());
+        AdjustableConverter checked = original.keepingFields();
         if (!sets(properties, "adjust-dates-to-context-time-zone")) {
             checked = checked.keepingOffsets();
         }

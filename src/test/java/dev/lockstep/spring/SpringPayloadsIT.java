@@ -1,13 +1,13 @@
 package dev.lockstep.spring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
@@ -24,6 +24,7 @@ import dev.lockstep.worker.spi.Message;
 import dev.lockstep.worker.spi.UnreadablePayloadException;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
+import jakarta.json.bind.annotation.JsonbProperty;
 import jakarta.json.bind.annotation.JsonbTransient;
 import java.io.StringReader;
 import java.lang.reflect.Type;
@@ -50,7 +51,6 @@ import tools.jackson.databind.ser.std.ToStringSerializer;
 class SpringPayloadsIT extends OnSharedServer {
     private static final String NOON = "2026-06-01T12:00:00+02:00";
     private static final String DUE = "{\"dueAt\":\"" + NOON + "\"}";
-    private static final String WARNING = "is no JSON property";
     private static final List<Function<Object, String>> WRITERS = List.of(
         value -> Push.to("q", value).payload().text(),
         value -> ((Push) new Step().push("q", value).operations().get(0)).payload().text(),
@@ -198,24 +198,49 @@ class SpringPayloadsIT extends OnSharedServer {
     }
 
     @SpringTest
-    void aFieldWithoutGetterFailsAPushAndGetsOneWarningWhenItIsRead() {
+    void aFieldWithoutGetterFailsAPush() {
         with(application("Jackson"), () -> WRITERS.forEach(writer -> {
             assertTrue(assertThrows(IllegalArgumentException.class, () -> writer.apply(new Wallet())).getMessage().contains("pin"));
             assertThrows(IllegalArgumentException.class, () -> writer.apply(new Secret("4711")));
             assertEquals("{\"holder\":\"Ada\"}", writer.apply(new Card(null)));
         }));
-        assertWarnsOnce(() -> assertNull(read("{\"holder\":\"Bob\",\"pin\":\"0815\"}", Card.class).pin));
     }
 
-    private static void assertWarnsOnce(Runnable conversion) {
-        try (Output output = new Output(); ConfigurableApplicationContext context = application("Jackson").start()) {
-            conversion.run();
-            conversion.run();
-            read(WRITERS.get(0).apply(new Whole()), Whole.class);
-            List<String> lines = output.linesWith(WARNING);
-            assertEquals(1, lines.size(), lines.toString());
-            assertTrue(lines.get(0).contains("WARN") && lines.get(0).contains(Card.class.getName() + ".pin"), lines.get(0));
+    static class Voucher {
+        public final String holder;
+        private String secretCode;
+
+        @JsonCreator
+        Voucher(@JsonProperty("holder") String holder) {
+            this.holder = holder;
         }
+    }
+
+    @SpringTest
+    void aPayloadIsUnreadableIfItHasAValueForSuchAField() {
+        with(application("Jackson"), () -> {
+            String error = assertThrows(UnreadablePayloadException.class, () -> read("{\"holder\":\"Bob\",\"pin\":\"0815\"}", Card.class))
+                .getMessage();
+            assertTrue(error.contains(Card.class.getName() + ".pin would be lost") && !error.contains("0815"), error);
+            assertThrows(UnreadablePayloadException.class, () -> read("[{\"secretCode\":\"a\",\"holder\":\"Bob\"}]", Voucher[].class));
+
+            assertEquals("Bob", read("{\"holder\":\"Bob\",\"pin\":null,\"other\":{\"pin\":1}}", Card.class).holder);
+            assertEquals("t", read(WRITERS.getFirst().apply(new Whole()), Whole.class).getTitle());
+            assertEquals("i", read("{\"ignored\":\"x\",\"cache\":\"y\"}", Whole.class).ignored);
+        });
+        with(application("Jackson").with("spring.jackson.property-naming-strategy", "SNAKE_CASE"),
+            () -> assertThrows(UnreadablePayloadException.class, () -> read("{\"holder\":\"Bob\",\"secret_code\":\"a\"}", Voucher.class)));
+    }
+
+    record Payment(@JsonbProperty("amount_cents") long amountCents) {
+    }
+
+    @SpringTest
+    void theNameOfJsonBIsReadToo() {
+        with(application("Jackson"), () -> {
+            assertEquals(new Payment(1250), read("{\"amount_cents\":1250}", Payment.class));
+            assertEquals(new Payment(1250), read("{\"amountCents\":1250}", Payment.class));
+        });
     }
 
     @SpringTest
@@ -238,11 +263,8 @@ class SpringPayloadsIT extends OnSharedServer {
         with(application("Jackson").with("spring.jackson.time-zone", "GMT+05:00"), () -> assertReads("+05:00", false));
         with(application("Jackson").with("spring.jackson.deserialization.accept-float-as-int", false),
             () -> assertThrows(UnreadablePayloadException.class, () -> read("10.0", int.class)));
-        try (Output output = new Output()) {
-            with(application("Jackson").with("spring.jackson.visibility.field", "any"),
-                () -> assertTrue(WRITERS.get(0).apply(new Card("4711")).contains("4711")));
-            assertEquals(List.of(), output.linesWith(WARNING));
-        }
+        with(application("Jackson").with("spring.jackson.visibility.field", "any"),
+            () -> assertEquals("4711", read(WRITERS.getFirst().apply(new Card("4711")), Card.class).pin));
     }
 
     private static boolean isBoot4() {
@@ -262,10 +284,9 @@ class SpringPayloadsIT extends OnSharedServer {
     void theApplicationsOwnMapperOrConverterIsLeftAlone() {
         Class<?> mapper = isBoot4() ? ClassUtils.resolveClassName("tools.jackson.databind.json.JsonMapper", null) : OwnMapper.class;
         for (Class<?> own : List.of(mapper, OwnConverter.class)) {
-            try (Output output = new Output(); ConfigurableApplicationContext context = application("Jackson").start(own)) {
+            try (ConfigurableApplicationContext context = application("Jackson").start(own)) {
                 assertReads("Z", true);
                 WRITERS.forEach(writer -> assertEquals("{\"holder\":\"Ada\"}", writer.apply(new Card("4711"))));
-                assertEquals(List.of(), output.linesWith(WARNING));
             }
         }
     }

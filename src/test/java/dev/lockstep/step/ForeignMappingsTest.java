@@ -2,6 +2,7 @@ package dev.lockstep.step;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -120,8 +121,45 @@ class ForeignMappingsTest {
 
     @Test
     void warnsAConsumerToo() {
-        assertEquals(new Renamed(null, null), new Json("{\"first_name\":\"Ada\"}").as(Renamed.class));
-        log.assertWarnings("$Renamed: @JsonbDateFormat on born, @JsonbProperty on name.");
+        assertEquals(new Renamed("Ada", null), new Json("{\"first_name\":\"Ada\"}").as(Renamed.class));
+        log.assertWarnings("$Renamed: @JsonbDateFormat on born.");
+    }
+
+    record Payment(@JsonbProperty("amount_cents") @JsonAlias("sum") long amountCents) {
+    }
+
+    static class Invoice {
+        @JsonbProperty("net_cents")
+        private long net;
+        @JsonbProperty("tax_cents")
+        private long tax;
+        private long fee;
+
+        public long getNet() {
+            return net;
+        }
+
+        public void setTax(long tax) {
+            this.tax = tax;
+        }
+
+        @JsonbProperty("fee_cents")
+        public void setFee(long fee) {
+            this.fee = fee;
+        }
+    }
+
+    @Test
+    void readsTheNameOfJsonBBesideThoseThatStoredMessagesHave() {
+        for (String name : List.of("amount_cents", "amountCents", "sum")) {
+            assertEquals(new Payment(1250), new Json("{\"" + name + "\":1250}").as(Payment.class));
+        }
+        Invoice invoice = new Json("{\"net_cents\":1,\"tax_cents\":2,\"fee_cents\":3}").as(Invoice.class);
+        assertEquals(List.of(1L, 2L, 3L), List.of(invoice.net, invoice.tax, invoice.fee));
+        log.assertWarnings();
+
+        assertEquals("{\"amountCents\":1250}", Json.of(new Payment(1250)).text());
+        log.assertWarnings("$Payment: @JsonbProperty on amountCents.");
     }
 
     @Test

@@ -55,7 +55,7 @@ class JsonHabitsIT extends SetupCase {
         deploy("habits");
         assertEquals("[{\"name\":\"Ada\"},{\"name\":\"Bob\"}]", Http.to(port).get("/json-habits/api/users").text());
 
-        broker.push("trees", replies, null, Map.of("replyTo", replies, "total", TOTAL));
+        broker.push("trees", replies, null, Map.of("replyTo", replies, "total", TOTAL, "amount_cents", 1250));
         broker.push("trees", replies, null, Map.of());
         await().until(() -> deadLettersWith("") > 0);
         assertEquals(List.of(1, 0), List.of(deadLettersWith("ConnectException"), deadLettersWith("onMessage")));
@@ -63,6 +63,7 @@ class JsonHabitsIT extends SetupCase {
         JsonNode reply = firstReply();
         assertEquals(List.of(TOTAL, TOTAL), reply.findValues("total").stream().map(JsonNode::decimalValue).toList());
         assertEquals("{\"name\":\"Ada\"} {\"name\":\"Bob\"}", reply.get(2) + " " + reply.get(3));
+        assertEquals(1250, reply.get(4).asInt());
         assertFalse(isLogged("Users$", "JSON-B"));
     }
 

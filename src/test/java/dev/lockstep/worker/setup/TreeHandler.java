@@ -32,7 +32,8 @@ public class TreeHandler implements MessageHandler<JsonObject> {
             throw new UndeliverableException(new ConnectException("refused"));
         }
         context.push(Push.to(order.getString("replyTo"),
-            List.of(order, Json.of(order).as(JsonElement.class), new Users.Exposed(), new Users.User())));
+            List.of(order, Json.of(order).as(JsonElement.class), new Users.Exposed(), new Users.User(),
+                Json.of(order).as(Users.Payment.class).cents())));
         return HandlerResult.completed();
     }
 }

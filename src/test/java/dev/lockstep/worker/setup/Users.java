@@ -1,6 +1,7 @@
 package dev.lockstep.worker.setup;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import jakarta.json.bind.annotation.JsonbProperty;
 import jakarta.json.bind.annotation.JsonbTransient;
 import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.GET;
@@ -21,6 +22,9 @@ public class Users {
         public String name = "Ada";
         @JsonbTransient
         public String passwordHash = "hash";
+    }
+
+    public record Payment(@JsonbProperty("amount_cents") long cents) {
     }
 
     public static class User {
