@@ -165,7 +165,7 @@ final class CommitCheck implements TransactionSynchronization {
         } else if (jpa != null) {
             jpa.checkAfterFlush(this::requireCommittable);
         } else if (isRollbackOnly()) {
-            if (PushContext.of(database).isInCallback()) {
+            if (PushContext.of(database) instanceof PushContext.InCallback) {
                 LatePushes.reportLoss();
             }
             // with JDBC, Spring would commit first and then report a rollback

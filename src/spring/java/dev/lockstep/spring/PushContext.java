@@ -1,27 +1,38 @@
 package dev.lockstep.spring;
 
 import java.sql.Connection;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.SimpleConnectionHandle;
+import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** The state of this thread's transaction on a data source, which decides who commits a push. */
+/**
+ * The state of this thread's transaction on a data source, which decides who commits a push. It is the only door to the rules after a
+ * commit: the template, JMS and the recording ask here, and know none of the classes behind it.
+ */
 @NullMarked
 sealed interface PushContext {
     /** Nothing would commit it, so a push is refused. */
     record None() implements PushContext {
     }
 
-    /** A transaction manager commits the push. In an {@code afterCommit} callback, the starter commits it with the callback's SQL. */
+    /** A transaction manager commits the push. */
     record Managed(ThreadTransactions.Tracked transaction) implements PushContext {
     }
 
     /** The same for a manager that reports nothing to the starter, because it is no bean. */
     record Untracked() implements PushContext {
+    }
+
+    /** The transaction has committed, and its {@code afterCommit} callbacks run. The starter commits the push with their SQL. */
+    record InCallback(ThreadTransactions.Tracked transaction) implements PushContext {
     }
 
     /** The push comes from an event listener of a finished transaction, outside any new one, so it commits by itself. */
@@ -34,12 +45,96 @@ sealed interface PushContext {
 
     /** Whether the push is part of a transaction that Spring has begun. */
     default boolean hasManager() {
-        return this instanceof Managed || this instanceof Untracked;
+        return switch (this) {
+            case Managed _, Untracked _, InCallback _ -> true;
+            case None _, SelfCommitting _, Joined _ -> false;
+        };
     }
 
-    /** Whether the push comes from an {@code afterCommit} callback of a tracked transaction. */
-    default boolean isInCallback() {
-        return this instanceof Managed managed && managed.transaction().hasCommitted();
+    /** Whether there are rows that a JMS send or ack can commit with. */
+    default boolean admitsJms() {
+        return switch (this) {
+            case Managed(var transaction) -> !transaction.isReadOnly();
+            case Untracked _, Joined _ -> !TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+            case None _, InCallback _, SelfCommitting _ -> false;
+        };
+    }
+
+    /** An object that stands for the transaction. Each has a connection holder, but the methods that join a finished one share theirs. */
+    default Optional<Object> identity(DataSource database) {
+        return switch (this) {
+            case Joined(var method) -> Optional.of(method);
+            case None _, Managed _, Untracked _, InCallback _, SelfCommitting _ ->
+                Optional.ofNullable(TransactionSynchronizationManager.getResource(database));
+        };
+    }
+
+    /** Registers a synchronization with whoever commits, in a context that {@link #admitsJms admits JMS}. */
+    default void register(TransactionSynchronization synchronization) {
+        switch (this) {
+            case Managed(var transaction) -> transaction.register(synchronization);
+            case Untracked _ -> TransactionSynchronizationManager.registerSynchronization(synchronization);
+            case Joined(var method) -> method.add(synchronization);
+            case None _, InCallback _, SelfCommitting _ -> throw new IllegalStateException("no transaction is open");
+        }
+    }
+
+    /** Stops the commit if this veto is raised by then. A callback comes too late for a veto, so whoever commits its work checks too. */
+    default void rollBackIf(SessionVeto veto, DataSource database) {
+        register(veto);
+        switch (this) {
+            case Managed _ -> CommitCheck.of(database);
+            case Untracked _ -> {
+                CommitCheck.of(database);
+                LatePushes.watch(database).ifPresent(late -> late.undoIf(veto));
+            }
+            case Joined(var method) -> method.undoIf(veto);
+            case None _, InCallback _, SelfCommitting _ -> { }
+        }
+    }
+
+    /** Tells after the transaction whether a veto has undone the work of its callbacks, although Spring reports a commit. */
+    default BooleanSupplier watchLateVeto(DataSource database) {
+        Optional<LatePushes> late = switch (this) {
+            case Untracked _ -> LatePushes.watch(database);
+            case None _, Managed _, InCallback _, SelfCommitting _, Joined _ -> Optional.empty();
+        };
+        return () -> late.filter(LatePushes::wasUndone).isPresent();
+    }
+
+    /** Stops the commit after a failed JMS send, which aborts neither a joined method nor any transaction under autosave. */
+    default void noteFailedSend(DataSource database) {
+        switch (this) {
+            case Joined(var method) -> method.add(new SessionVeto(new AtomicBoolean(true)));
+            case None _, Managed _, Untracked _, InCallback _, SelfCommitting _ -> preventCommit(database);
+        }
+    }
+
+    /** Called after a failed push: neither a timeout between two statements nor an error under autosave aborts the transaction. */
+    default void preventCommit(DataSource database) {
+        if (hasManager() && !CommitCheck.of(database).readIsAborted()) {
+            CommitCheck.of(database).setRollbackOnly();
+        }
+    }
+
+    /** Whether a transaction on this data source may still write, although another manager's transaction hides it from JMS. */
+    static boolean mayStillWrite(DataSource database) {
+        return switch (TransactionSynchronizationManager.getResource(database)) {
+            case FinishedConnection finished -> finished.hidesMethod() && !finished.transaction().isReadOnly();
+            case ConnectionHolder holder ->
+                ThreadTransactions.owning(holder).filter(open -> !open.hasCommitted() && !open.isReadOnly()).isPresent();
+            case null, default -> false;
+        };
+    }
+
+    /** Whether the event listeners of a transaction are running, on any data source. */
+    static boolean followsTransaction() {
+        return FinishedConnection.all().findAny().isPresent();
+    }
+
+    /** The same for a transaction that was not read-only. */
+    static boolean followsWritableTransaction() {
+        return FinishedConnection.all().anyMatch(finished -> !finished.transaction().isReadOnly());
     }
 
     static PushContext of(DataSource database) {
@@ -54,7 +149,8 @@ sealed interface PushContext {
             return new None();
         }
         return ThreadTransactions.owning(holder)
-            .<PushContext>map(transaction -> transaction.hasCommitted() && hasAutocommit(database) ? new None() : new Managed(transaction))
+            .<PushContext>map(transaction -> !transaction.hasCommitted() ? new Managed(transaction)
+                : hasAutocommit(database) ? new None() : new InCallback(transaction))
             .orElseGet(() -> isOfAManager(database, holder) ? new Untracked() : new None());
     }
 

@@ -120,7 +120,7 @@ public final class RecordedPushes {
 
     /** A push that would fail in production fails here too. But a slice without a transaction manager cannot have a transaction. */
     boolean lacksTransaction() {
-        return hasTransactions && FinishedConnection.all().allMatch(finished -> finished.transaction().isReadOnly())
+        return hasTransactions && !PushContext.followsWritableTransaction()
             && !(TransactionSynchronizationManager.isActualTransactionActive()
                 && TransactionSynchronizationManager.isSynchronizationActive());
     }
