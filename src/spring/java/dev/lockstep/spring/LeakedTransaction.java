@@ -62,7 +62,7 @@ final class LeakedTransaction {
 
     private static final class Jpa {
         static void release(Object resource) {
-            if (resource instanceof EntityManagerHolder holder) {
+            if (resource instanceof EntityManagerHolder holder && JpaSession.hasEntityManager(holder)) {
                 try (EntityManager entities = holder.getEntityManager()) {
                     entities.getTransaction().rollback();
                 }
