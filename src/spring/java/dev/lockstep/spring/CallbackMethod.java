@@ -2,27 +2,31 @@ package dev.lockstep.spring;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
+import org.springframework.jdbc.UncategorizedSQLException;
 
 /**
- * A {@code @Transactional} method that an {@code afterCommit} callback calls. Spring lets it join the committed transaction, and never
- * rolls it back. Once a callback has pushed, this does, and keeps the work that came before the method.
+ * A {@code @Transactional} method that an {@code afterCommit} callback calls. Spring lets it join the committed transaction, and neither
+ * commits nor rolls it back. This commits the outermost one if it has pushed. Once a callback has pushed, this also undoes a method that
+ * fails, and keeps the work that came before it.
  *
  * @param hasSavepoint false if nothing came before
+ * @param followsUncommittedPush whether what came before has a push
  */
 @NullMarked
-record CallbackMethod(ThreadTransactions.Tracked transaction, Connection connection, boolean hasSavepoint) {
+record CallbackMethod(ThreadTransactions.Tracked transaction, Connection connection, boolean hasSavepoint, boolean followsUncommittedPush)
+        implements PushContext.MethodEnd {
     private static final Log LOG = LogFactory.getLog(CallbackMethod.class);
     private static final String SAVEPOINT = "lockstep_callback";
 
     /** One for each connection on which a running callback could push. Usually there is none. */
-    static List<CallbackMethod> begin() {
-        return ThreadTransactions.inCallbacks().flatMap(transaction -> begin(transaction, transaction.connection()).stream()).toList();
+    static Stream<CallbackMethod> begin() {
+        return ThreadTransactions.inCallbacks().flatMap(transaction -> begin(transaction, transaction.connection()).stream());
     }
 
     private static Optional<CallbackMethod> begin(ThreadTransactions.Tracked transaction, Connection connection) {
@@ -34,24 +38,39 @@ record CallbackMethod(ThreadTransactions.Tracked transaction, Connection connect
             if (hasEarlierWork) {
                 Savepoints.set(connection, SAVEPOINT);
             }
-            return Optional.of(new CallbackMethod(transaction, connection, hasEarlierWork));
+            return Optional.of(new CallbackMethod(transaction, connection, hasEarlierWork, transaction.hasUncommittedPush()));
         } catch (SQLException e) {
             LOG.debug("The statement of the application will report this failure", e);
             return Optional.empty();
         }
     }
 
-    /** @param hasFailed whether Spring would roll back a transaction of the method's own */
-    void end(BooleanSupplier hasFailed) {
+    @Override
+    public void end(BooleanSupplier hasFailed) {
+        boolean isUndone = transaction.hasPushedAfterCommit() && hasFailed.getAsBoolean();
+        if (!isUndone && transaction.hasUncommittedPush() && !transaction.isSuspended() && !ConnectionState.isAborted(connection)
+                && CallbackStack.isInOutermostMethod()) {
+            commit();
+            return;
+        }
         try {
-            if (transaction.hasPushedAfterCommit() && hasFailed.getAsBoolean()) {
+            if (isUndone) {
                 rollBack();
+                transaction.setHasUncommittedPush(followsUncommittedPush);
             }
             if (hasSavepoint && ConnectionState.of(connection) == ConnectionState.OPEN) {
                 Savepoints.releaseIfPresent(connection, SAVEPOINT);
             }
         } catch (SQLException e) {
             LOG.debug("The commit of the callbacks will report this failure", e);
+        }
+    }
+
+    private void commit() {
+        try {
+            LatePushes.commitAtOnce(transaction, connection);
+        } catch (SQLException e) {
+            throw new UncategorizedSQLException("commit", null, e);
         }
     }
 

@@ -27,6 +27,11 @@ final class FinishedConnection extends ConnectionHolder {
     private final ConnectionHolder original;
     private final ThreadTransactions.Tracked transaction;
     private final boolean isOfJdbcManager;
+    private final LateEntities entities;
+    /** More than one if a listener's method publishes an event. */
+    private int runningListeners;
+    /** Whether the running listener has pushed outside a method. Before the first, whether a callback has pushed. */
+    private boolean hasPushed;
     /** The outermost method that has declared a transaction. */
     private @Nullable JoinedMethod method;
     /** The transaction of that method if it is {@code NESTED}, which gets no synchronizations. */
@@ -40,6 +45,8 @@ final class FinishedConnection extends ConnectionHolder {
         this.original = original;
         this.transaction = transaction;
         this.isOfJdbcManager = PushContext.hasJdbcTransaction(database);
+        this.entities = new LateEntities(database);
+        this.hasPushed = transaction.hasPushedAfterCommit();
         setSynchronizedWithTransaction(original.isSynchronizedWithTransaction());
         Date deadline = original.getDeadline();
         if (deadline != null) {
@@ -68,15 +75,50 @@ final class FinishedConnection extends ConnectionHolder {
         return transaction;
     }
 
+    LateEntities entities() {
+        return entities;
+    }
+
+    void notePush() {
+        hasPushed = true;
+        transaction.notePush(database);
+    }
+
+    void beginListener() {
+        separateListeners();
+        runningListeners++;
+    }
+
+    void endListener() {
+        runningListeners--;
+        separateListeners();
+    }
+
+    /** A listener inside another one, or inside a method, is a part of that. */
+    private void separateListeners() {
+        if (runningListeners == 0 && running().isEmpty() && !hidesMethod() && !transaction.isReadOnly()
+                && !TransactionSynchronizationManager.isSynchronizationActive()) {
+            warnOfLostEntities();
+            entities.attributeToOthers();
+        }
+    }
+
+    private void warnOfLostEntities() {
+        if (hasPushed) {
+            hasPushed = false;
+            entities.warnIfChanged();
+        }
+    }
+
     /** Binds the original holder again, when all event listeners have run. */
     void end() {
         rebind(database, original);
+        // a method that the application has begun by hand, and never ended
+        running().ifPresent(JoinedMethod::storeHeldStatements);
         if (transaction.hasPushedAfterCommit() || (method != null && method.hasSeenPush())) {
             LatePushes.commitRemainingSql(original);
         }
-        if (transaction.hasPushedAfterCommit()) {
-            LatePushes.warnOfLostEntities(database);
-        }
+        warnOfLostEntities();
     }
 
     /**
@@ -91,8 +133,8 @@ final class FinishedConnection extends ConnectionHolder {
     }
 
     /** Finds a method before it uses the connection, which may happen in another manager's transaction or in one of its own callbacks. */
-    static void noteMethodStart() {
-        all().filter(finished -> !finished.hidesMethod()).forEach(FinishedConnection::method);
+    static Stream<PushContext.MethodEnd> beginMethod() {
+        return all().filter(finished -> !finished.hidesMethod()).flatMap(finished -> finished.method().stream()).map(JoinedMethod::enter);
     }
 
     private Optional<JoinedMethod> running() {
@@ -100,7 +142,7 @@ final class FinishedConnection extends ConnectionHolder {
     }
 
     private JoinedMethod nextMethod() {
-        return new JoinedMethod(database, original, method != null && method.hasSeenPush());
+        return new JoinedMethod(original, entities, !transaction.isReadOnly(), method != null && method.hasSeenPush());
     }
 
     void noteSuspensionBy(TransactionExecution other) {

@@ -6,10 +6,10 @@ import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
-import javax.sql.DataSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.dao.InvalidDataAccessApiUsageException;
 import org.springframework.jdbc.UncategorizedSQLException;
@@ -20,6 +20,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /**
  * A method that an event listener calls, and that has declared a transaction. Spring lets it join the finished one, and neither commits
  * nor rolls back its work. If it succeeds and has pushed, this commits its SQL and its pushes together. If it fails, this undoes them.
+ * The work of such a method's {@code afterCommit} callbacks gets an instance too.
  */
 @NullMarked
 final class JoinedMethod implements TransactionSynchronization, PriorityOrdered {
@@ -30,7 +31,7 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
     /** The state of the connection when the method first used it. */
     private enum InitialState {
         UNUSED,
-        /** Its statements commit at once, until it pushes. */
+        /** Without a push, each of its statements is stored, whatever follows. */
         AUTOCOMMIT,
         IDLE,
         /** A savepoint separates its SQL from earlier SQL. */
@@ -41,24 +42,33 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
         MIXED
     }
 
-    private final DataSource database;
     private final ConnectionHolder holder;
+    private final LateEntities entities;
+    private final boolean mayPush;
     private final boolean isAfterEarlierPush;
     private final Set<TransactionSynchronization> synchronizations = new LinkedHashSet<>();
     private final Set<SessionVeto> vetoes = new HashSet<>();
     private InitialState initialState = InitialState.UNUSED;
+    /** Null unless statements wait for a first push. */
+    private @Nullable HeldStatements held;
+    private boolean hasBegunWithAutocommit;
+    /** Whether some of its SQL is stored already. */
     private boolean hasAutocommitted;
-    private boolean hasPushed;
+    private int pushes;
+    /** Whether a method that it has called has pushed, and then failed. */
+    private boolean hasFailedAfterPush;
+    private boolean isSuspended;
     private boolean isRollbackOnly;
     private boolean isCompleting;
     private boolean hasEnded;
     private Runnable whenCommitted = () -> { };
 
     /** @param isAfterEarlierPush whether an earlier method has pushed, which may be one that this method has called */
-    JoinedMethod(DataSource database, ConnectionHolder holder, boolean isAfterEarlierPush) {
-        this.isAfterEarlierPush = isAfterEarlierPush;
-        this.database = database;
+    JoinedMethod(ConnectionHolder holder, LateEntities entities, boolean mayPush, boolean isAfterEarlierPush) {
         this.holder = holder;
+        this.entities = entities;
+        this.mayPush = mayPush;
+        this.isAfterEarlierPush = isAfterEarlierPush;
     }
 
     JoinedMethod register() {
@@ -70,8 +80,12 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
         return hasEnded;
     }
 
+    private boolean hasPushed() {
+        return pushes > 0;
+    }
+
     boolean hasSeenPush() {
-        return hasPushed || isAfterEarlierPush;
+        return hasPushed() || isAfterEarlierPush;
     }
 
     boolean isRollbackOnly() {
@@ -81,17 +95,68 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
     /** Records that this method, or one that it has called, has failed. That matters only if there is something to undo. */
     void noteFailure() {
         Connection connection = holder.getConnection();
-        isRollbackOnly = hasPushed || (!ConnectionState.isIdle(connection) && OpenConnectionRepository.hasUnfinishedWork(connection));
+        isRollbackOnly = hasPushed()
+            || (held == null && !ConnectionState.isIdle(connection) && OpenConnectionRepository.hasUnfinishedWork(connection));
     }
 
     void forgetFailure() {
         isRollbackOnly = false;
+        hasFailedAfterPush = false;
+    }
+
+    /** Called at the start of this method, and of each annotated one that it calls. */
+    PushContext.MethodEnd enter() {
+        int earlierPushes = pushes;
+        return hasFailed -> hasFailedAfterPush |= pushes > earlierPushes && hasFailed.getAsBoolean();
     }
 
     /** Called before each use of the connection by the application. */
     void noteSql() {
         recordInitialState();
-        hasAutocommitted |= initialState == InitialState.AUTOCOMMIT && !hasPushed;
+        if (initialState == InitialState.AUTOCOMMIT && !hasPushed()) {
+            holdStatement();
+            hasBegunWithAutocommit = true;
+            hasAutocommitted |= held == null;
+        }
+    }
+
+    private void holdStatement() {
+        Connection connection = holder.getConnection();
+        try {
+            if (held != null) {
+                held.noteUse();
+            } else if (mayPush && !isSuspended && connection.getAutoCommit() && ConnectionState.isOfDriver(connection)
+                    && !isDirectlyInCallback()) {
+                held = new HeldStatements(connection);
+            }
+        } catch (SQLException e) {
+            LOG.debug("The statement of the application will report this failure", e);
+        }
+    }
+
+    void storeHeldStatements() {
+        HeldStatements statements = held;
+        held = null;
+        if (statements != null) {
+            hasAutocommitted = true;
+            try {
+                statements.store();
+            } catch (SQLException e) {
+                throw new UncategorizedSQLException("commit", null, e);
+            }
+        }
+    }
+
+    /** A second transaction must see the rows, as it would with autocommit, and must not wait for their locks. */
+    @Override
+    public void suspend() {
+        storeHeldStatements();
+        isSuspended = true;
+    }
+
+    @Override
+    public void resume() {
+        isSuspended = false;
     }
 
     private void recordInitialState() {
@@ -116,17 +181,31 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
 
     void beginPush() {
         recordInitialState();
-        if (hasPushed) {
+        if (pushes++ > 0 || initialState != InitialState.AUTOCOMMIT) {
             return;
         }
-        hasPushed = true;
-        if (initialState == InitialState.AUTOCOMMIT) {
-            try {
-                holder.getConnection().setAutoCommit(false);
-            } catch (SQLException e) {
-                throw new UncategorizedSQLException("begin", null, e);
+        HeldStatements statements = held;
+        held = null;
+        try {
+            if (statements != null) {
+                statements.keepForPush();
             }
+            holder.getConnection().setAutoCommit(false);
+        } catch (SQLException e) {
+            throw new UncategorizedSQLException("begin", null, e);
         }
+    }
+
+    /** Ends the work of a callback with its push, unless a failure or a JMS session may still have to undo that work. */
+    void commitIfDirectlyInCallback() {
+        if (!isRollbackOnly && vetoes.isEmpty() && isDirectlyInCallback()) {
+            afterCompletion(STATUS_COMMITTED);
+        }
+    }
+
+    /** A method that is suspended or {@code NESTED} goes on after the callbacks of a transaction inside it. */
+    private boolean isDirectlyInCallback() {
+        return CallbackStack.isDirectlyInCallback() && TransactionSynchronizationManager.getSynchronizations().contains(this);
     }
 
     void whenCommitted(Runnable action) {
@@ -153,18 +232,25 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
     public void beforeCommit(boolean readOnly) {
         isCompleting = true;
         synchronizations.forEach(synchronization -> synchronization.beforeCommit(readOnly));
-        if (!hasPushed) {
+        if (!hasPushed()) {
             return;
         }
-        // a refusal would only leave the rows that are stored already without their messages
-        if ((isRollbackOnly && !hasAutocommitted) || ConnectionState.isAborted(holder.getConnection())) {
+        if ((isRollbackOnly && !survivesCaughtFailure()) || ConnectionState.isAborted(holder.getConnection())) {
             throw new InvalidDataAccessApiUsageException("the method was rolled back: a statement or a @Transactional method has failed,"
                 + " and its exception was caught. Rethrow it, or use REQUIRES_NEW for the part that may fail");
         }
-        if (JpaSession.hasUnwritableChanges(database)) {
+        if (entities.areChanged()) {
             throw new InvalidDataAccessApiUsageException("the method was rolled back: it has joined a finished transaction, which cannot"
-                + " write the JPA changes that it or an event listener has made." + REMEDY);
+                + " write the JPA changes that it or its event listener has made." + REMEDY);
         }
+    }
+
+    /**
+     * With autocommit, the failure of a method that has not pushed undoes nothing. And once rows are stored, a refusal would only leave
+     * them without their messages.
+     */
+    private boolean survivesCaughtFailure() {
+        return hasAutocommitted || (hasBegunWithAutocommit && !hasFailedAfterPush);
     }
 
     @Override
@@ -182,9 +268,9 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
             throw refusal;
         }
         commit();
-        if (hasPushed && isRollbackOnly) {
+        if (hasPushed() && isRollbackOnly) {
             LOG.warn("A method that an event listener calls has caught the failure of a @Transactional method. Nothing is rolled back,"
-                + " because its first SQL ran with autocommit." + REMEDY);
+                + " because it has begun on a connection with autocommit." + REMEDY);
         }
     }
 
@@ -198,22 +284,23 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
         if (isInCallback && vetoes.stream().anyMatch(SessionVeto::isRaised)) {
             noteFailure();
         }
-        if (isInCallback && hasPushed && (isRollbackOnly || ConnectionState.isAborted(holder.getConnection()))) {
+        if (isInCallback && hasPushed() && (isRollbackOnly || ConnectionState.isAborted(holder.getConnection()))) {
             LatePushes.reportLoss();
         }
         if (!isInCallback || isRollbackOnly) {
             rollBack();
         } else {
             commit();
-            if (hasPushed) {
-                LatePushes.warnOfLostEntities(database);
+            if (hasPushed()) {
+                entities.warnIfChanged();
             }
         }
     }
 
     private void commit() {
         hasEnded = true;
-        if (hasPushed) {
+        storeHeldStatements();
+        if (hasPushed()) {
             end(STATUS_COMMITTED, Connection::commit);
             whenCommitted.run();
         } else if (isAfterEarlierPush && !isRollbackOnly && hasOwnTransaction()) {
@@ -224,11 +311,12 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
     /** A method that has only written rows is undone too, or the next push would commit them. */
     void rollBack() {
         hasEnded = true;
-        if (!hasPushed && !(isRollbackOnly && hasOwnTransaction())) {
+        storeHeldStatements();
+        if (!hasPushed() && !(isRollbackOnly && hasOwnTransaction())) {
             return;
         }
-        if (hasPushed) {
-            JpaSession.dropUnwritableChanges(database);
+        if (hasPushed()) {
+            entities.dropIfChanged();
         }
         end(STATUS_ROLLED_BACK, connection -> {
             if (initialState != InitialState.SAVEPOINT) {
@@ -236,15 +324,15 @@ final class JoinedMethod implements TransactionSynchronization, PriorityOrdered 
                 return;
             }
             Savepoints.rollBackTo(connection, SAVEPOINT);
-            if (hasPushed) {
+            if (hasPushed()) {
                 connection.commit();
             }
         });
         if (initialState == InitialState.MIXED) {
             LOG.warn("A method that an event listener calls has failed. Its rollback has also undone the listener's earlier SQL." + REMEDY);
         } else if (hasAutocommitted) {
-            LOG.warn("A method that an event listener calls has failed, and its pushes are undone. Its SQL before the first push stays,"
-                + " because that ran with autocommit." + REMEDY);
+            LOG.warn("A method that an event listener calls has failed, and its pushes are undone. Some SQL before its first push"
+                + " stays, because the connection has autocommit." + REMEDY);
         }
     }
 

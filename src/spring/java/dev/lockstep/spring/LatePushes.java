@@ -53,9 +53,24 @@ final class LatePushes implements TransactionSynchronization {
         return wasUndone;
     }
 
-    static void commit(DataSource database) {
+    /** Commits the work of the callbacks so far, so that no later failure can undo it. */
+    static void commitAtOnce(ThreadTransactions.Tracked transaction, Connection connection) throws SQLException {
+        try {
+            connection.commit();
+        } catch (SQLException e) {
+            if (transaction.hasUncommittedPush()) {
+                reportLoss();
+            }
+            throw e;
+        } finally {
+            transaction.setHasUncommittedPush(false);
+        }
+    }
+
+    /** Commits what the callbacks have left. */
+    static void commit(DataSource database, boolean hasUncommittedPush) {
         new JdbcTemplate(database).execute((Connection connection) -> {
-            if (ConnectionState.isAborted(connection)) {
+            if (hasUncommittedPush && ConnectionState.isAborted(connection)) {
                 reportLoss();
             }
             if (!connection.getAutoCommit()) {
@@ -83,13 +98,6 @@ final class LatePushes implements TransactionSynchronization {
             + " Give each callback a transaction of its own, with @Transactional(propagation = REQUIRES_NEW)");
     }
 
-    static void warnOfLostEntities(DataSource database) {
-        if (JpaSession.hasUnwritableChanges(database)) {
-            LOG.warn("An event listener or a callback has pushed after its transaction, and holds JPA changes that it cannot write."
-                + " The message is stored without them. Use @Transactional(propagation = REQUIRES_NEW)");
-        }
-    }
-
     /** Commits before event listeners run, because a failed push of theirs rolls the connection back. */
     @Override
     public int getOrder() {
@@ -107,8 +115,8 @@ final class LatePushes implements TransactionSynchronization {
             if (vetoes.stream().anyMatch(SessionVeto::isRaised)) {
                 undo();
             }
-            commit(database);
-            warnOfLostEntities(database);
+            commit(database, true);
+            new LateEntities(database).warnIfChanged();
         }
     }
 

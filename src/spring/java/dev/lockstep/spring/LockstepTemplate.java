@@ -24,8 +24,8 @@ import org.springframework.transaction.IllegalTransactionStateException;
  * Pushes messages in the current JDBC or JPA transaction. The messages are sent only if the transaction commits. The template writes to the
  * database, and works while no server runs.
  *
- * <p>In a {@code @TransactionalEventListener} that runs after its transaction, each call commits by itself. In a
- * {@code @Transactional} method that such a listener calls, the pushes commit when the method ends.
+ * <p>In a {@code @TransactionalEventListener} or an {@code afterCommit} callback that runs after its transaction, each call commits at
+ * once, with the SQL before it. In a {@code @Transactional} method that they call, the pushes commit when the method ends.
  *
  * <p>Listeners use the template's data source too. If the application has several data sources, define this bean with the one for
  * Lockstep's database.

@@ -1,7 +1,6 @@
 package dev.lockstep.spring;
 
 import java.io.Serializable;
-import java.util.List;
 import java.util.Objects;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
@@ -44,17 +43,16 @@ record TransactionalAdvice(TransactionInterceptor transactional) implements Meth
     @Override
     public @Nullable Object invoke(MethodInvocation call) throws Throwable {
         ImplicitIsolation.check(call.getMethod(), () -> attributeOf(call).getIsolationLevel());
-        FinishedConnection.noteMethodStart();
-        List<CallbackMethod> inCallbacks = CallbackMethod.begin();
+        PushContext.MethodEnd afterCommit = PushContext.beginMethod();
         Object result;
         try {
             result = call.proceed();
         } catch (Throwable thrown) {
             CommitCheck.noteFailure(thrown);
-            inCallbacks.forEach(method -> method.end(() -> attributeOf(call).rollbackOn(thrown) || hasAskedForRollback()));
+            afterCommit.end(() -> attributeOf(call).rollbackOn(thrown) || hasAskedForRollback());
             throw thrown;
         }
-        inCallbacks.forEach(method -> method.end(TransactionalAdvice::hasAskedForRollback));
+        afterCommit.end(TransactionalAdvice::hasAskedForRollback);
         return result;
     }
 

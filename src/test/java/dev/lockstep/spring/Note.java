@@ -99,11 +99,13 @@ class Note {
 
     static class Text {
         String content = "first";
+        int conversions;
     }
 
     public static class ToColumn implements AttributeConverter<Text, String> {
         @Override
         public String convertToDatabaseColumn(Text text) {
+            text.conversions++;
             return text.content;
         }
 

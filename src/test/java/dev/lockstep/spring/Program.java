@@ -66,6 +66,29 @@ record Program(int seed, Start start, List<Statement> body) {
         return new Program(seed, start, start == Start.REQUEST ? List.of(draw.method(0)) : draw.block(1, false));
     }
 
+    /** The same program without its messages, under another seed, which names its rows. */
+    Program withoutMessages(int otherSeed) {
+        return new Program(otherSeed, start, withoutMessages(body));
+    }
+
+    private static List<Statement> withoutMessages(List<Statement> body) {
+        return body.stream().<Statement>map(statement -> switch (statement) {
+            case Twins twins -> new Insert(twins.id(), twins.writer());
+            case Action action -> action == Action.FAILING_PUSH ? Action.FAILING_SQL : action;
+            case Insert insert -> insert;
+            case Method(var hasOtherManager, var propagation, var isolation, var isReadOnly, var setsRollbackOnly, var inner) ->
+                new Method(hasOtherManager, propagation, isolation, isReadOnly, setsRollbackOnly, withoutMessages(inner));
+            case Caught(var inner) -> new Caught(withoutMessages(inner));
+            case Event(var phase, var inner) -> new Event(phase, withoutMessages(inner, phase == TransactionPhase.BEFORE_COMMIT));
+            case Callback(var phase, var inner) -> new Callback(phase, withoutMessages(inner, phase == Phase.BEFORE_COMMIT));
+        }).toList();
+    }
+
+    /** Without Lockstep, a {@code TransactionException} before the commit would leak the connection. */
+    private static List<Statement> withoutMessages(List<Statement> body, boolean isBeforeCommit) {
+        return isBeforeCommit ? List.of(new Caught(withoutMessages(body))) : withoutMessages(body);
+    }
+
     private static final class Draw {
         private static final int MAX_DEPTH = 5;
 

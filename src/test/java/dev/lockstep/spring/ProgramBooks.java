@@ -10,8 +10,8 @@ import java.util.function.Predicate;
  * stored, or none. The manual names three exceptions:
  *
  * <ul>
- *   <li>a template that an {@code afterCommit} callback calls is treated like the callback
- *   <li>SQL that runs with autocommit before a method's first push is stored at once
+ *   <li>a template that an {@code afterCommit} callback calls commits with the later work of the callbacks
+ *   <li>with autocommit, a joined method's SQL before its first push is stored if it begins a second transaction, or never pushes
  *   <li>another manager's transaction in a joined template commits its own rows and messages, unless that template has pushed before
  * </ul>
  *
@@ -48,6 +48,10 @@ final class ProgramBooks {
             return outer == null ? this : outer.root();
         }
 
+        boolean isBeforePush() {
+            return !hasPushed || isSplit;
+        }
+
         boolean isUndone() {
             return hasFailed || outer != null && outer.isUndone();
         }
@@ -62,6 +66,12 @@ final class ProgramBooks {
         boolean hasRow;
         boolean isJdbc;
         boolean isAutocommitted;
+        /** Whether its row would have committed at once without Lockstep, and waits for a push. */
+        boolean isHeld;
+        /** Whether an {@code afterCommit} callback has made it outside any method. */
+        boolean isDirect;
+        /** Whether that callback belongs to a transaction that Spring has committed. */
+        boolean followsRealCommit;
         boolean isPushed;
         boolean isSentAlone;
         boolean wasRowFirst;
@@ -80,6 +90,7 @@ final class ProgramBooks {
     private final List<String> faults = new ArrayList<>();
     private boolean hasReportedLoss;
     private boolean hasFailingSql;
+    private boolean hasFailedMethod;
 
     Entry enter(String name, Declared declared, boolean isInCallback) {
         entries.add(new Entry(name, declared, isInCallback));
@@ -97,10 +108,17 @@ final class ProgramBooks {
     }
 
     void noteFailedMethod(int firstEntry, Predicate<Entry> isUndone) {
+        hasFailedMethod = true;
         for (Entry entry : entries.subList(firstEntry, entries.size())) {
             entry.isInFailedMethod = true;
             entry.isUndone |= isUndone.test(entry);
         }
+    }
+
+    /** The second transaction must see the rows that would have committed at once. */
+    void noteSuspension() {
+        entries.stream().filter(entry -> entry.isHeld && (entry.declared == null || entry.declared.root().isBeforePush()))
+            .forEach(entry -> entry.isAutocommitted = true);
     }
 
     void noteReportedLoss() {
@@ -145,16 +163,22 @@ final class ProgramBooks {
         }
         if (entry.declared.isUndone()) {
             // a transaction of Spring's without a push is not Lockstep's to end
-            return !message && (!row || entry.isAutocommitted || !root.hasPushed && (root.isReal || root.hasOtherManager));
+            return !message && (!row || entry.isAutocommitted || !root.hasPushed && (root.isReal || root.hasOtherManager || entry.isHeld));
         }
         return !root.hasPushed || row == entry.hasRow && message == entry.isPushed;
     }
 
     /**
-     * A listener's push commits at once, with its earlier SQL. Its later SQL commits unless a statement fails. A callback's push commits
-     * with all its SQL, unless its method fails or the log reports its loss.
+     * The push of a listener or a callback commits at once, with its earlier SQL. Its later SQL commits unless something fails. The push of
+     * a method in a callback commits with all its SQL, unless the method fails or the log reports its loss.
      */
     private boolean isAllowedWithoutTransaction(Entry entry, boolean row, boolean message) {
+        if (entry.isDirect && message) {
+            return row || !entry.isJdbc || !entry.wasRowFirst && (hasFailingSql || hasFailedMethod);
+        }
+        if (entry.isDirect && entry.followsRealCommit) {
+            return false;
+        }
         if (entry.isInCallback) {
             return (entry.isUndone ? !message : message || hasReportedLoss || entry.isInFailedMethod)
                 && (!entry.isJdbc || row == message || row && entry.isAutocommitted);

@@ -11,9 +11,11 @@ import jakarta.persistence.EntityManager;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.dao.InvalidDataAccessApiUsageException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -79,10 +81,14 @@ final class ProgramRun {
     /** The program that this thread has begun last. A listener's callbacks run after its method has returned. */
     static final ThreadLocal<ProgramRun> LATEST = new ThreadLocal<>();
 
+    private static final Set<Propagation> SUSPENDING = Set.of(Propagation.REQUIRES_NEW, Propagation.NOT_SUPPORTED);
+
     final Program program;
     final ProgramBooks books = new ProgramBooks();
     /** The transaction of the listener, if one runs the program. */
     final Declared ofListener = new Declared(null, true, false);
+    /** The classes of the exceptions that the program has caught. */
+    final List<String> caught = new ArrayList<>();
     private final Beans beans;
     private final Map<Entry, Place> places = new HashMap<>();
     /** After a failed statement or an entity that nobody writes, a finished transaction's connection may be refused. */
@@ -91,6 +97,8 @@ final class ProgramRun {
     private boolean hasLateEntity;
     /** Whether a method has asked for more isolation than the listener's transaction had. */
     private boolean wasTooWeak;
+    /** The phases of the transaction whose {@code afterCommit} callback runs the statement itself. Null anywhere else. */
+    private Phases directCallback;
     /** Null before the first. */
     private Note latestNote;
 
@@ -136,7 +144,8 @@ final class ProgramRun {
     private void runCaught(List<Statement> body, Place place, Phases phases) {
         try {
             run(body, place, phases);
-        } catch (RuntimeException caught) {
+        } catch (RuntimeException failure) {
+            caught.add(failure.getClass().getSimpleName());
             books.noteFailure(place.declared());
         }
     }
@@ -164,9 +173,9 @@ final class ProgramRun {
         } else if (statement instanceof Program.Insert insert) {
             insert(enter(insert.id(), place), insert.writer());
         } else if (statement instanceof Program.Method method) {
-            new Call(method, place, phases).run();
-        } else if (statement instanceof Program.Caught caught) {
-            runCaught(caught.body(), place, phases);
+            runDirectlyIn(null, new Call(method, place, phases)::run);
+        } else if (statement instanceof Program.Caught attempt) {
+            runCaught(attempt.body(), place, phases);
         } else if (statement instanceof Program.Event event) {
             Phase phase = event.phase() == TransactionPhase.BEFORE_COMMIT ? Phase.BEFORE_COMMIT : Phase.AFTER_COMPLETION;
             beans.events().publishEvent(new Published(event.phase(), () -> runIn(phase, event.body(), phases)));
@@ -179,6 +188,9 @@ final class ProgramRun {
 
     private Entry enter(int id, Place place) {
         Entry entry = books.enter(program.seed() + "-" + id, place.declared(), place.isInCallback());
+        entry.isDirect = directCallback != null && place.isInCallback();
+        Declared committed = entry.isDirect ? directCallback.before().declared() : null;
+        entry.followsRealCommit = committed != null && committed.isReal;
         places.put(entry, place);
         return entry;
     }
@@ -204,8 +216,9 @@ final class ProgramRun {
                     insert.setString(1, entry.name);
                     insert.execute();
                 }
-                return connection.getAutoCommit() && (root == null || !root.hasPushed || root.isSplit);
+                return connection.getAutoCommit() && (root == null || root.isSplit || !root.hasPushed && isInOtherTransaction());
             });
+            entry.isHeld = beans.hasAutocommitInCallbacks() && (root == null || !root.isReal && root.isBeforePush());
             entry.isJdbc = true;
             entry.hasRow = true;
             return;
@@ -269,13 +282,16 @@ final class ProgramRun {
             }
         } catch (RuntimeException refusal) {
             boolean isForEntity = hasLateEntity && Causes.of(refusal).anyMatch(InvalidDataAccessApiUsageException.class::isInstance);
-            if (!isForEntity
-                    && !TransactionSynchronizationManager.hasResource(((JdbcTransactionManager) beans.otherManager()).getDataSource())) {
+            if (!isForEntity && !isInOtherTransaction()) {
                 books.noteWrongRefusal(refusal);
             }
             throw refusal;
         }
         entry.isSentAlone = true;
+    }
+
+    private boolean isInOtherTransaction() {
+        return TransactionSynchronizationManager.hasResource(((JdbcTransactionManager) beans.otherManager()).getDataSource());
     }
 
     private void checkRefusal(RuntimeException refusal, Place place) {
@@ -321,8 +337,18 @@ final class ProgramRun {
         switch (phase) {
             case BEFORE_COMMIT -> run(body, phases.before(), phases);
             case BEFORE_COMPLETION -> runCaught(body, phases.before(), phases);
-            case AFTER_COMMIT -> runCaught(body, phases.afterCommit(), phases);
+            case AFTER_COMMIT -> runDirectlyIn(phases, () -> runCaught(body, phases.afterCommit(), phases));
             default -> runCaught(body, phases.afterCompletion(), phases);
+        }
+    }
+
+    private void runDirectlyIn(Phases callback, Runnable statements) {
+        Phases outer = directCallback;
+        directCallback = callback;
+        try {
+            statements.run();
+        } finally {
+            directCallback = outer;
         }
     }
 
@@ -344,6 +370,9 @@ final class ProgramRun {
         }
 
         void run() {
+            if (method.hasOtherManager() || SUSPENDING.contains(method.propagation())) {
+                books.noteSuspension();
+            }
             Runnable body = () -> runBody((DefaultTransactionStatus) TransactionAspectSupport.currentTransactionStatus());
             try {
                 switch (method.isolation()) {

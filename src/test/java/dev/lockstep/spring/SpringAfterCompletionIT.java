@@ -49,6 +49,9 @@ class SpringAfterCompletionIT extends OnSharedServer {
                 event.action().run();
             } catch (RuntimeException e) {
                 failures.add(e);
+            } catch (AssertionError e) {
+                // Spring would only log it
+                failures.add(new IllegalStateException(e));
             }
         }
     }

@@ -10,12 +10,15 @@ import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.function.Executable;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.dao.DataAccessException;
+import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionStatus;
@@ -25,7 +28,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The SQL and the pushes of {@code afterCommit} callbacks commit together. If they cannot, the log says so. */
+/** A push in an {@code afterCommit} callback commits at once, or with the method around it. If one is lost, the log says so. */
 class SpringCallbacksIT extends OnSharedServer {
     @AutoConfigurationPackage(basePackageClasses = Row.class)
     static class Entities {
@@ -53,7 +56,7 @@ class SpringCallbacksIT extends OnSharedServer {
     void withAManagerThatIsNoBean() {
         run(new Application(), () -> {
             transactions = new TransactionTemplate(new JdbcTransactionManager(context.getBean(DataSource.class)));
-            checkFailures();
+            checkSharedCommit(Runnable::run);
         });
     }
 
@@ -86,7 +89,7 @@ class SpringCallbacksIT extends OnSharedServer {
         run(new Application(), () -> {
             JdbcTransactionManager reports = new JdbcTransactionManager(TestDatabase.ofTestServer().dataSource());
             context.getBeanFactory().initializeBean(reports, "reports");
-            assertStored(List.of(), 1, () -> write("first"), () -> new TransactionTemplate(reports).executeWithoutResult(other -> {
+            assertStored(List.of("first"), 1, () -> book("first"), () -> new TransactionTemplate(reports).executeWithoutResult(other -> {
                 write("second");
                 transactions.executeWithoutResult(TransactionStatus::setRollbackOnly);
                 other.setRollbackOnly();
@@ -98,7 +101,8 @@ class SpringCallbacksIT extends OnSharedServer {
     @SpringTest
     void noPartOfARejectedListIsStored() {
         run(new Application().with("spring.datasource.hikari.data-source-properties.autosave", "always"),
-            () -> assertStored(List.of("first", "last"), 0, () -> write("first"), this::pushRejectedList, () -> write("last")));
+            () -> Stream.<Runnable>of(this::pushRejectedList, () -> inTemplate(this::pushRejectedList))
+                .forEach(list -> assertStored(List.of("first", "last"), 0, () -> write("first"), list, () -> write("last"))));
     }
 
     private void run(Application application, Runnable check) {
@@ -113,16 +117,36 @@ class SpringCallbacksIT extends OnSharedServer {
     }
 
     private void checkFailures() {
-        Runnable failingSql = () -> assertThrows(DataAccessException.class, () -> jdbc.execute("select 1 / 0"));
-        Runnable rejectedPush = () -> assertThrows(DataAccessException.class, () -> lockstep.push("no-such-queue", 1));
+        Runnable first = () -> book("first");
+        Runnable last = () -> book("last");
+        Runnable refused = () -> assertThrows(DataAccessException.class, () -> lockstep.push(queue.name(), "refused"));
         assertAll(
             () -> assertStored(List.of("first", "last"), 0, () -> write("first"), () -> write("last")),
             () -> assertStored(List.of("a", "b", "c"), 0, () -> write("a", "b", "c")),
-            () -> assertStored(List.of(), 1, () -> write("first"), rejectedPush),
-            () -> assertStored(List.of(), 1, () -> write("first"), this::pushRejectedList),
-            () -> assertStored(List.of(), 1, () -> write("first"), failingSql),
+            () -> assertStored(List.of("first"), 0, first, () -> assertEquals(List.of("first"), Row.names())),
+            () -> assertStored(List.of("first"), 0, first, this::catchDuplicateKey),
+            () -> assertStored(List.of("first"), 0, method(() -> write("first")), this::catchDuplicateKey),
+            () -> assertStored(List.of("first", "last"), 0, first, this::catchRejectedPush, last),
+            () -> assertStored(List.of("first", "last"), 0, first, this::pushRejectedList, last),
+            () -> assertStored(List.of("first"), 0, first, this::catchDuplicateKey, refused, refused),
+            () -> assertStored(List.of("first", "last"), 0, () -> inTemplate(first), last, this::catchDuplicateKey),
+            () -> assertStored(List.of(), 1, () -> inTemplate(method(first)), this::catchDuplicateKey),
+            () -> assertStored(List.of(), 1, () -> inTemplate(first), () -> assertThrows(DuplicateKeyException.class, first::run)),
+            () -> checkSharedCommit(this::inTemplate));
+    }
+
+    /** The starter does not learn how a template ends, nor when the callbacks of a manager that is no bean begin. */
+    private void checkSharedCommit(Consumer<Runnable> around) {
+        Runnable first = () -> around.accept(() -> write("first"));
+        Runnable rejectedPush = () -> around.accept(this::catchRejectedPush);
+        assertAll(
+            () -> assertStored(List.of("first", "last"), 0, first, () -> around.accept(() -> write("last"))),
+            () -> assertStored(List.of("a", "b", "c"), 0, () -> around.accept(() -> write("a", "b", "c"))),
+            () -> assertStored(List.of(), 1, first, rejectedPush),
+            () -> assertStored(List.of(), 1, first, () -> around.accept(this::pushRejectedList)),
+            () -> assertStored(List.of(), 1, first, this::catchDuplicateKey),
             () -> assertStored(List.of(), 0, rejectedPush),
-            () -> assertStored(List.of(), 0, failingSql));
+            () -> assertStored(List.of(), 0, this::catchDuplicateKey));
     }
 
     private void checkMethods() {
@@ -173,6 +197,25 @@ class SpringCallbacksIT extends OnSharedServer {
     private void write(String... names) {
         lockstep.pushAll(queue.name(), List.of(names));
         List.of(names).forEach(name -> jdbc.update("insert into spring_row (name) values (?)", name));
+    }
+
+    /** Unlike {@link #write}, this pushes last. */
+    private void book(String name) {
+        jdbc.update("insert into spring_row (name) values (?)", name);
+        lockstep.push(queue.name(), name);
+    }
+
+    private void inTemplate(Runnable body) {
+        transactions.executeWithoutResult(status -> body.run());
+    }
+
+    private void catchDuplicateKey() {
+        assertThrows(DuplicateKeyException.class,
+            () -> jdbc.execute("insert into spring_row (name) values ('twin'), ('twin'); set constraints all immediate"));
+    }
+
+    private void catchRejectedPush() {
+        assertThrows(DataAccessException.class, () -> lockstep.push("no-such-queue", 1));
     }
 
     private void pushRejectedList() {

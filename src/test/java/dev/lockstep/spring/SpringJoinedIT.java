@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.spring.SpringAfterCompletionIT.Events;
 import dev.lockstep.spring.SpringAfterCompletionIT.Later;
@@ -17,6 +18,7 @@ import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Synchronization;
 import java.math.BigDecimal;
 import java.sql.Connection;
+import java.sql.Statement;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,10 +26,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 import org.junit.jupiter.api.function.Executable;
+import org.postgresql.PGConnection;
+import org.postgresql.jdbc.AutoSave;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.dao.DataAccessException;
+import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.jms.core.JmsTemplate;
@@ -66,7 +73,7 @@ class SpringJoinedIT extends OnSharedServer {
             this::anEarlierRollbackDoesNotCount, this::aBoundConnectionIsNoTransaction, this::aFailureBeforeTheCommitStoresNothing,
             this::aCaughtFailureThatHasOnlyReadCostsNothing, this::aCaughtFailureThatHasWrittenIsReported,
             this::aFailureWithoutSqlBeginsNoTransaction, this::aLossInTheMethodsCallbackIsReported, this::sqlAfterTheLastPushIsKept,
-            this::aPushInAnotherManagersTransactionFailsWithTheMethod);
+            this::aPushInAnotherManagersTransactionFailsWithTheMethod, this::aPushInTheMethodsCallbackCommitsAtOnce);
     }
 
     @SpringTest
@@ -86,18 +93,26 @@ class SpringJoinedIT extends OnSharedServer {
     @SpringTest
     void withJpa() {
         check(startWithJpa(withPool(true), true),
-            this::anEntityIsRefused, this::aListenersEntityIsReported, this::aSuccessCommitsTheMethod, this::autocommittedSqlIsReported,
+            this::anEntityIsRefused, this::aListenersEntityIsReported, this::aSuccessCommitsTheMethod, this::aFailureUndoesTheMethod,
             this::anEarlierRollbackDoesNotCount, this::aMethodIsRefusedAfterAReadOnlyTransaction, this::aCallbackIsRefusedWithAutocommit,
             this::aFailureBeforeTheCommitStoresNothing, this::anAttributeWithoutEqualsIsNoChange,
             this::aLaterTransactionDoesNotWriteARefusedEntity, this::aFailureThatIsStoredAlreadyCostsNoMessage,
             this::aCaughtFailureAfterThePushCostsNoMessage, this::theCheckRunsNoCallback, this::sqlAfterTheLastPushIsKept,
-            this::aPushInAnotherManagersTransactionFailsWithTheMethod, this::aFailureBeforeTheMethodsCommitStoresNothing);
+            this::aPushInAnotherManagersTransactionFailsWithTheMethod, this::aFailureBeforeTheMethodsCommitStoresNothing,
+            this::aFailureUndoesATemplate, this::aCaughtFailureOfAMethodThatHasPushedIsReported,
+            this::aFailedMethodWithoutAPushKeepsItsRows, this::aFailedStatementBeforeThePushUndoesOnlyItself,
+            this::aConstraintIsDeferredAgainAfterThePush, this::manyStatementsTakeFewLocks, this::aPushInTheMethodsCallbackCommitsAtOnce,
+            this::theConnectionIsAsItWas);
     }
 
     @SpringTest
     void withJpaAndJms() {
-        check(startWithJpa(withPool(true).withJms(), true), this::aCallbacksSendAfterAnEntityIsRefused,
-            this::aCallbackThatOnlyReadsEntitiesSendsAtOnce, this::aRefusedMessageDetachesNoEntityOfTheRequest);
+        check(startWithJpa(new Application().withJms(), true), this::aCallbacksSendAfterAnEntityIsRefused,
+            this::aCallbackThatOnlyReadsEntitiesSendsAtOnce, this::aRefusedMessageDetachesNoEntityOfTheRequest,
+            this::aSetterCostsOtherListenersNoMessage, this::eachKindOfChangeCountsOnlyForItsListener, this::aCallbacksSetterCostsNoMessage,
+            this::aNestedListenerExcusesNoChange, this::anotherListenersFailureDetachesNoEntity,
+            this::anImportsListenersDoNotEachVisitAllEntities, this::aSecondTransactionSeesTheMethodsRows,
+            this::rowsBeforeASecondTransactionAreReported);
     }
 
     @SpringTest
@@ -209,9 +224,100 @@ class SpringJoinedIT extends OnSharedServer {
         assertWarnings(1, "earlier SQL");
     }
 
-    private void autocommittedSqlIsReported() {
-        assertSays("the credit fails", inListener(this::transferAndFail));
-        assertStored(List.of("debit"), List.of());
+    private void aFailureUndoesATemplate() {
+        assertSays("the credit fails", inListener(() -> inTemplate(() -> {
+            insert("debit");
+            push("job");
+            fail();
+        })));
+        assertStored(List.of(), List.of());
+    }
+
+    private void aCaughtFailureOfAMethodThatHasPushedIsReported() {
+        assertSays("was rolled back", inListener(() -> inMethod(() -> assertThrows(IllegalStateException.class, this::transferAndFail))));
+        assertStored(List.of(), List.of());
+    }
+
+    /** Without Lockstep, each of its statements commits by itself. */
+    private void aFailedMethodWithoutAPushKeepsItsRows() {
+        assertSays("the credit fails", inListener(() -> inMethod(() -> {
+            insertAmongFailures();
+            fail();
+        })));
+        assertStored(List.of("a", "b", "c"), List.of());
+    }
+
+    private void aFailedStatementBeforeThePushUndoesOnlyItself() {
+        assertNull(inListener(() -> inMethod(() -> {
+            insertAmongFailures();
+            push("job");
+        })));
+        assertStored(List.of("a", "b", "c"), List.of("job"));
+    }
+
+    private void insertAmongFailures() {
+        insert("a");
+        // its constraint is deferred
+        assertThrows(DuplicateKeyException.class, () -> insert("a"));
+        assertThrows(DataAccessException.class, () -> context.getBean(JdbcTemplate.class).execute((Statement both) ->
+            both.execute("insert into spring_row (name) values ('b')") || both.execute("select 1 / 0")));
+        assertThrows(RuntimeException.class, context.getBean(Entities.class).entities.createNativeQuery("select 1 / 0")::getResultList);
+        insert("c");
+    }
+
+    private void aConstraintIsDeferredAgainAfterThePush() {
+        assertNull(inListener(() -> inMethod(() -> {
+            insert("a");
+            push("job");
+            insert("a");
+            context.getBean(JdbcTemplate.class).update("update spring_row set name = 'b' where ctid = (select max(ctid) from spring_row)");
+        })));
+        assertStored(List.of("a", "b"), List.of("job"));
+    }
+
+    /** Each open savepoint that has written holds a lock, and PostgreSQL has room for some thousands. */
+    private void manyStatementsTakeFewLocks() {
+        assertNull(inListener(() -> inMethod(() -> {
+            IntStream.range(0, 300).forEach(n -> insert("row " + n));
+            int locks = context.getBean(JdbcTemplate.class)
+                .queryForObject("select count(*) from pg_locks where pid = pg_backend_pid()", Integer.class);
+            assertTrue(locks < 100, locks + " locks");
+        })));
+        assertEquals(300, Row.names().size());
+    }
+
+    private void theConnectionIsAsItWas() {
+        List<Object> states = new ArrayList<>();
+        Stream.<Runnable>of(() -> { }, SpringJoinedIT::fail, () -> push("job"), this::transferAndFail).forEach(ending -> inListener(() -> {
+            try {
+                inMethod(() -> {
+                    context.getBean(JdbcTemplate.class).execute("select 1");
+                    ending.run();
+                });
+            } finally {
+                states.add(context.getBean(JdbcTemplate.class).execute((Connection own) ->
+                    List.of(own.getAutoCommit(), own.unwrap(PGConnection.class).getAutosave())));
+            }
+        }));
+        assertEquals(Collections.nCopies(4, List.of(true, AutoSave.NEVER)), states);
+    }
+
+    /** It would otherwise wait for ever for the lock of a row that the method has changed. */
+    private void aSecondTransactionSeesTheMethodsRows() {
+        assertNull(inListener(() -> inMethod(() -> {
+            insert("ordered");
+            inOwnTransaction(() -> context.getBean(JdbcTemplate.class).update("update spring_row set name = 'paid'"));
+        })));
+        assertStored(List.of("paid"), List.of());
+    }
+
+    private void rowsBeforeASecondTransactionAreReported() {
+        assertSays("the credit fails", inListener(() -> inMethod(() -> {
+            insert("order");
+            inOwnTransaction(() -> insert("audit"));
+            transferAndFail();
+        })));
+        assertStored(List.of("audit", "order"), List.of());
         assertWarnings(1, "autocommit");
     }
 
@@ -233,17 +339,27 @@ class SpringJoinedIT extends OnSharedServer {
     }
 
     private void aLossInTheMethodsCallbackIsReported() {
-        assertNull(inListener(() -> inCallback(() -> push("kept"))));
+        assertNull(inListener(() -> inCallback(() -> inMethod(() -> push("kept")))));
         assertWarnings(0, ProgramBooks.LOSS_REPORT);
         Runnable failingSql = () -> context.getBean(JdbcTemplate.class).execute("select 1 / 0");
         for (Runnable failure : List.of(this::transferAndFail, failingSql)) {
             assertNull(inListener(() -> inCallback(() -> {
-                push("undone");
+                inMethod(() -> push("undone"));
                 assertThrows(RuntimeException.class, failure::run);
             })));
         }
         assertStored(List.of(), List.of("kept"));
         assertWarnings(2, ProgramBooks.LOSS_REPORT);
+    }
+
+    private void aPushInTheMethodsCallbackCommitsAtOnce() {
+        assertNull(inListener(() -> inCallback(() -> {
+            insert("order");
+            push("job");
+            assertThrows(DataAccessException.class, () -> context.getBean(JdbcTemplate.class).execute("select 1 / 0"));
+        })));
+        assertStored(List.of("order"), List.of("job"));
+        assertWarnings(0, ProgramBooks.LOSS_REPORT);
     }
 
     private void anEarlierRollbackDoesNotCount() {
@@ -325,6 +441,94 @@ class SpringJoinedIT extends OnSharedServer {
             inMethod(() -> row.name = name);
         }));
         assertStored(List.of("after a push", "after a send"), List.of());
+    }
+
+    private void aSetterCostsOtherListenersNoMessage() {
+        inListeners(note -> push("before"), note -> note.name = "late", note -> push("pushed"), note -> inMethod(() -> {
+            insert("order");
+            push("of a method");
+        }));
+        assertStored(List.of("order"), List.of("before", "pushed", "of a method"));
+        inListeners(note -> note.name = "late", note -> send("sent"));
+        assertStored(List.of("order"), List.of("sent"));
+        assertEquals(List.of(), List.copyOf(context.getBean(Events.class).failures));
+        assertWarnings(0, "JPA changes");
+    }
+
+    private void eachKindOfChangeCountsOnlyForItsListener() {
+        List<ObjIntConsumer<Note>> changes = List.of((note, n) -> note.name = "name " + n, (note, n) -> note.text.content = "text " + n,
+            (note, n) -> note.settings.theme = "theme " + n, (note, n) -> note.address.city = "city " + n,
+            (note, n) -> note.tags.add("tag " + n), (note, n) -> note.stops.get(0).city = "stop " + n, (note, n) -> note.row = new Row(),
+            (note, n) -> note.origin.source = new Row(), (note, n) -> note.seal = Note.Seal.on(note), (note, n) -> persist("row " + n),
+            (note, n) -> (n == 1 ? (Runnable) () -> note.name = "one" : (Runnable) () -> note.total = BigDecimal.TEN).run());
+        assertAll(IntStream.range(0, changes.size()).<Executable>mapToObj(kind -> () -> {
+            context.getBean(Events.class).failures.clear();
+            inListeners(note -> changes.get(kind).accept(note, 1), note -> push(kind + " after one"), note -> {
+                changes.get(kind).accept(note, 2);
+                push(kind + " refused");
+            }, note -> push(kind + " after two"));
+            assertStored(List.of(), List.of(kind + " after one", kind + " after two"));
+            assertSays("REQUIRES_NEW", context.getBean(Events.class).failures.poll());
+        }));
+    }
+
+    private void aCallbacksSetterCostsNoMessage() {
+        Note note = new Note();
+        inMethod(() -> {
+            context.getBean(Entities.class).entities.persist(note);
+            inCallback(() -> note.name = "late");
+            context.publishEvent(new Later(() -> push("job")));
+        });
+        assertStored(List.of(), List.of("job"));
+    }
+
+    private void aNestedListenerExcusesNoChange() {
+        afterPersisting(note -> {
+            note.name = "late";
+            inMethod(() -> context.publishEvent(new Later(() -> { })));
+            push("job");
+        });
+        assertSays("REQUIRES_NEW", context.getBean(Events.class).failures.poll());
+        assertStored(List.of(), List.of());
+    }
+
+    /** With open-in-view, a later transaction of the request writes what a listener has changed. */
+    private void anotherListenersFailureDetachesNoEntity() {
+        inWebRequest(() -> {
+            inListeners(note -> persist("late"), note -> transferAndFail());
+            inMethod(() -> { });
+        });
+        assertSays("the credit fails", context.getBean(Events.class).failures.poll());
+        assertStored(List.of("late"), List.of());
+    }
+
+    private void anImportsListenersDoNotEachVisitAllEntities() {
+        Note note = new Note();
+        inMethod(() -> {
+            context.getBean(Entities.class).entities.persist(note);
+            for (int n = 0; n < 500; n++) {
+                persist("row " + n);
+                context.publishEvent(new Later(() -> { }));
+            }
+            context.publishEvent(new Later(() -> push("imported")));
+            context.publishEvent(new Later(() -> note.name = "late"));
+            context.publishEvent(new Later(() -> push("after the setter")));
+        });
+        assertTrue(note.text.conversions < 250, note.text.conversions + " conversions");
+        assertStored(Row.names(), List.of("imported", "after the setter"));
+    }
+
+    /** Each gets the note that the transaction has stored. */
+    @SafeVarargs
+    private void inListeners(Consumer<Note>... listeners) {
+        Note note = new Note();
+        note.stops.add(new Note.Address());
+        inMethod(() -> {
+            context.getBean(Entities.class).entities.persist(note);
+            for (Consumer<Note> listener : listeners) {
+                context.publishEvent(new Later(() -> listener.accept(note)));
+            }
+        });
     }
 
     /** As with {@code spring.jpa.open-in-view}. */

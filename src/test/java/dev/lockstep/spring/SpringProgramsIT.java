@@ -1,6 +1,7 @@
 package dev.lockstep.spring;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -30,6 +31,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -47,12 +49,16 @@ import org.springframework.jms.config.JmsListenerEndpointRegistry;
 import org.springframework.jms.config.SimpleJmsListenerEndpoint;
 import org.springframework.jms.core.JmsTemplate;
 import org.springframework.messaging.handler.annotation.SendTo;
+import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionManager;
+import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.event.TransactionPhase;
 import org.springframework.transaction.event.TransactionalEventListener;
+import org.springframework.transaction.interceptor.TransactionInterceptor;
 
 /** Generated programs obey the rule of {@link ProgramBooks}. {@code -Dprograms.seed} runs one, and {@code -Dprograms.seeds} more. */
 class SpringProgramsIT extends OnSharedServer {
@@ -196,7 +202,11 @@ class SpringProgramsIT extends OnSharedServer {
         try (ConfigurableApplicationContext context = application.with("spring.datasource.hikari.auto-commit", autoCommit)
                 .with("reports", reports).initializedBy(starting -> starting.getBeanFactory().addBeanPostProcessor(wrapping(wrapper)))
                 .start(Listeners.class, Replies.class, ProgramRun.Annotated.class)) {
-            runs = run(context, seeds, autoCommit);
+            ProgramRun.Beans beans = beansOf(context, autoCommit);
+            runs = run(context, seeds, beans);
+            if (beans.hasAutocommitInCallbacks()) {
+                assertPlainSpringEndsAlike(context, beans, runs);
+            }
             requests = context.getBean(Listeners.class).requests;
         } finally {
             System.setOut(console);
@@ -214,15 +224,42 @@ class SpringProgramsIT extends OnSharedServer {
         };
     }
 
-    private List<ProgramRun> run(ConfigurableApplicationContext context, int[] seeds, boolean autoCommit) {
+    private ProgramRun.Beans beansOf(ConfigurableApplicationContext context, boolean autoCommit) {
         EntityManagerFactory jpa = context.getBeanProvider(EntityManagerFactory.class).getIfAvailable();
         JdbcTransactionManager other = new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:other;DB_CLOSE_DELAY=-1"));
         context.getBeanFactory().initializeBean(other, "other");
-        ProgramRun.Beans beans = new ProgramRun.Beans(context.getBean(LockstepTemplate.class), context.getBean(JdbcTemplate.class),
+        return new ProgramRun.Beans(context.getBean(LockstepTemplate.class), context.getBean(JdbcTemplate.class),
             jpa == null ? null : SharedEntityManagerCreator.createSharedEntityManager(jpa),
             context.getBean(PlatformTransactionManager.class), other, context, messages.name(), jpa != null && autoCommit,
             new JmsSenders(context, messages.name()), context.getBean(ProgramRun.Annotated.class));
-        List<ProgramRun> runs = IntStream.of(seeds).mapToObj(seed -> new ProgramRun(Program.of(seed, jpa != null), beans)).toList();
+    }
+
+    /** Runs each request without its messages, and again on transaction managers that are no beans, which the starter never sees. */
+    private void assertPlainSpringEndsAlike(ConfigurableApplicationContext context, ProgramRun.Beans beans, List<ProgramRun> runs) {
+        TransactionManager manager = new JpaTransactionManager(context.getBean(EntityManagerFactory.class));
+        ProxyFactory annotated = new ProxyFactory(new ProgramRun.Annotated());
+        annotated.addAdvice(new TransactionInterceptor(manager, new AnnotationTransactionAttributeSource()));
+        ProgramRun.Beans plain = new ProgramRun.Beans(null, beans.jdbc(), beans.entities(), (PlatformTransactionManager) manager,
+            new JdbcTransactionManager(((JdbcTransactionManager) beans.otherManager()).getDataSource()), context, null, true, null,
+            (ProgramRun.Annotated) annotated.getProxy());
+        runs.stream().map(run -> run.program).filter(program -> program.start() == Start.REQUEST).forEach(program -> {
+            Program quiet = program.withoutMessages(program.seed() + 10_000_000);
+            assertEquals(endOf(program.withoutMessages(program.seed() + 20_000_000), plain), endOf(quiet, beans),
+                () -> "-Dprograms.seed=" + program.seed() + "\n" + quiet);
+        });
+    }
+
+    /** The exceptions that the program catches, and the ids of its rows. */
+    private static List<List<String>> endOf(Program program, ProgramRun.Beans beans) {
+        ProgramRun run = new ProgramRun(program, beans);
+        run.runAsRequest();
+        return List.of(run.caught, beans.jdbc().queryForList(
+            "select split_part(name, '-', 2) from spring_row where name like ? order by 1", String.class, program.seed() + "-%"));
+    }
+
+    private List<ProgramRun> run(ConfigurableApplicationContext context, int[] seeds, ProgramRun.Beans beans) {
+        boolean hasJpa = beans.entities() != null;
+        List<ProgramRun> runs = IntStream.of(seeds).mapToObj(seed -> new ProgramRun(Program.of(seed, hasJpa), beans)).toList();
 
         Map<Integer, ProgramRun> waiting = context.getBean(Listeners.class).waiting;
         runs.stream().filter(run -> Set.of(Start.LOCKSTEP_LISTENER, Start.JMS_LISTENER).contains(run.program.start())).forEach(run -> {
