@@ -70,7 +70,7 @@ final class ProgramBooks {
         boolean isHeld;
         /** Whether an {@code afterCommit} callback has made it outside any method. */
         boolean isDirect;
-        /** Whether that callback belongs to a transaction that Spring has committed. */
+        /** Whether its callback belongs to a transaction that Spring has committed. */
         boolean followsRealCommit;
         boolean isPushed;
         boolean isSentAlone;
@@ -142,7 +142,9 @@ final class ProgramBooks {
         for (Entry entry : entries) {
             boolean row = rows.contains(entry.name);
             boolean message = messages.contains(entry.name);
-            if (entry.isSentAlone ? !message || !isAllowed(entry, row, false) : !isAllowed(entry, row, message)) {
+            // a send in the callback of a joined method joins too, so it may roll back with its row
+            boolean isUndone = entry.isInCallback && !entry.followsRealCommit && entry.isInFailedMethod && !row;
+            if (entry.isSentAlone ? !message && !isUndone || !isAllowed(entry, row, false) : !isAllowed(entry, row, message)) {
                 found.add(entry.name + ": " + (row ? "a row" : "no row") + " and " + (message ? "a message" : "no message"));
             }
         }

@@ -64,9 +64,14 @@ final class ProgramRun {
     /**
      * @param declared null outside a declared transaction
      * @param isPlain whether a push must be accepted here
+     * @param followsRealCommit whether this is a callback of a transaction that Spring has committed on Lockstep's data source
      */
-    private record Place(Declared declared, boolean isInCallback, boolean isPlain) {
+    private record Place(Declared declared, boolean isInCallback, boolean isPlain, boolean followsRealCommit) {
         static final Place NOWHERE = new Place(null, false, false);
+
+        Place(Declared declared, boolean isInCallback, boolean isPlain) {
+            this(declared, isInCallback, isPlain, false);
+        }
     }
 
     /** Where the callbacks and listeners run that a statement registers. */
@@ -74,7 +79,8 @@ final class ProgramRun {
         static final Phases NONE = new Phases(Place.NOWHERE, Place.NOWHERE, Place.NOWHERE);
 
         static Phases of(Place own) {
-            return new Phases(own, new Place(null, true, own.isPlain()), new Place(null, false, own.isPlain()));
+            boolean isReal = own.declared() != null && own.declared().isReal;
+            return new Phases(own, new Place(null, true, own.isPlain(), isReal), new Place(null, false, own.isPlain()));
         }
     }
 
@@ -97,8 +103,8 @@ final class ProgramRun {
     private boolean hasLateEntity;
     /** Whether a method has asked for more isolation than the listener's transaction had. */
     private boolean wasTooWeak;
-    /** The phases of the transaction whose {@code afterCommit} callback runs the statement itself. Null anywhere else. */
-    private Phases directCallback;
+    /** Whether the statement is in an {@code afterCommit} callback, and in no method that the callback has called. */
+    private boolean isDirect;
     /** Null before the first. */
     private Note latestNote;
 
@@ -173,7 +179,7 @@ final class ProgramRun {
         } else if (statement instanceof Program.Insert insert) {
             insert(enter(insert.id(), place), insert.writer());
         } else if (statement instanceof Program.Method method) {
-            runDirectlyIn(null, new Call(method, place, phases)::run);
+            runDirectly(false, new Call(method, place, phases)::run);
         } else if (statement instanceof Program.Caught attempt) {
             runCaught(attempt.body(), place, phases);
         } else if (statement instanceof Program.Event event) {
@@ -188,9 +194,8 @@ final class ProgramRun {
 
     private Entry enter(int id, Place place) {
         Entry entry = books.enter(program.seed() + "-" + id, place.declared(), place.isInCallback());
-        entry.isDirect = directCallback != null && place.isInCallback();
-        Declared committed = entry.isDirect ? directCallback.before().declared() : null;
-        entry.followsRealCommit = committed != null && committed.isReal;
+        entry.isDirect = isDirect && place.isInCallback();
+        entry.followsRealCommit = place.followsRealCommit();
         places.put(entry, place);
         return entry;
     }
@@ -337,18 +342,18 @@ final class ProgramRun {
         switch (phase) {
             case BEFORE_COMMIT -> run(body, phases.before(), phases);
             case BEFORE_COMPLETION -> runCaught(body, phases.before(), phases);
-            case AFTER_COMMIT -> runDirectlyIn(phases, () -> runCaught(body, phases.afterCommit(), phases));
+            case AFTER_COMMIT -> runDirectly(!phases.before().followsRealCommit(), () -> runCaught(body, phases.afterCommit(), phases));
             default -> runCaught(body, phases.afterCompletion(), phases);
         }
     }
 
-    private void runDirectlyIn(Phases callback, Runnable statements) {
-        Phases outer = directCallback;
-        directCallback = callback;
+    private void runDirectly(boolean isInOwnCallback, Runnable statements) {
+        boolean wasDirect = isDirect;
+        isDirect = isInOwnCallback;
         try {
             statements.run();
         } finally {
-            directCallback = outer;
+            isDirect = wasDirect;
         }
     }
 
@@ -460,7 +465,7 @@ final class ProgramRun {
                 return Phases.of(place);
             }
             // the transaction around this one goes on
-            return new Phases(place, place, new Place(place.declared(), place.isInCallback(), false));
+            return new Phases(place, place, new Place(place.declared(), place.isInCallback(), false, place.followsRealCommit()));
         }
 
         private boolean declares() {
