@@ -52,6 +52,7 @@ import org.junit.platform.suite.api.Suite;
     "dev.lockstep.spring.SpringSharedSchedulesIT",
     "dev.lockstep.spring.SpringSqlErrorsIT",
     "dev.lockstep.spring.SpringStoppingIT",
+    "dev.lockstep.spring.SpringTemplateIsolationIT",
     "dev.lockstep.spring.SpringTestContextsIT",
     "dev.lockstep.spring.SpringTestServerIT",
     "dev.lockstep.spring.SpringTransactionsIT",

@@ -76,6 +76,11 @@ final class ApplicationBeans {
             && packages().stream().noneMatch(own -> name.startsWith(own + "."));
     }
 
+    /** Whether a class is neither Spring's nor the JDK's. Nothing tells other libraries from the application's own. */
+    boolean mayBeOwn(Class<?> type) {
+        return type.getClassLoader() != null && !isOfSpring(type);
+    }
+
     /** What the definitions tell while the application is being built. No bean is created for this. */
     List<Class<?>> declared() {
         return Stream.of(factory.getBeanNamesForType(Object.class, true, false)).map(name -> factory.getType(name, false))

@@ -61,12 +61,17 @@ final class ImplicitIsolation implements TransactionSynchronization {
                 || level <= Objects.requireNonNull(new JdbcTemplate(database).execute(Connection::getTransactionIsolation))) {
             return;
         }
-        String name = level == TransactionDefinition.ISOLATION_SERIALIZABLE ? "SERIALIZABLE" : "REPEATABLE_READ";
+        String name = nameOf(level);
         wanted = Math.max(wanted, level);
         refusal = new IllegalStateException(method.getDeclaringClass().getSimpleName() + "." + method.getName() + " asks for " + name
             + ", but has joined the weaker transaction of the listener " + definition.getName() + ". The next calls get that level. To"
             + " have it from the start, give the listener @Transactional(isolation = " + name + ")");
         throw refusal;
+    }
+
+    /** For a level above READ COMMITTED. */
+    static String nameOf(int level) {
+        return level == TransactionDefinition.ISOLATION_SERIALIZABLE ? "SERIALIZABLE" : "REPEATABLE_READ";
     }
 
     /** The strictest level that was refused, or else the default. */

@@ -114,6 +114,7 @@ final class JmsContainers implements BeanPostProcessor, SmartLifecycle {
                 return;
             }
             Assert.isTrue(container.isAcknowledgeAfterListener(), MANUAL_ACKS);
+            transactions.requireIsolationKept(asked, method.map(JmsMethod::bean).orElse(listener), name, factories::sql);
             SpringTransactor transactor = transactions.transactor(name, asked, factories::sql);
             factories.acks().requireAcksIn(pool().checks().around(transactor));
             method.ifPresent(JmsMethod::guard);

@@ -57,6 +57,10 @@ final class JmsMethod {
         guarded = new GuardedListener(bean, method, new NameMatchMethodPointcut().addMethodName(method.getName()));
     }
 
+    Object bean() {
+        return bean;
+    }
+
     Class<?> type() {
         return AopProxyUtils.ultimateTargetClass(bean);
     }

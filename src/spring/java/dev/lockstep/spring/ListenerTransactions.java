@@ -50,6 +50,19 @@ record ListenerTransactions(ConfigurableListableBeanFactory beans) {
         return new SpringTransactor(manager, definition, sql.get(), interceptors(), asked == UNDECLARED);
     }
 
+    /**
+     * Throws an {@link IllegalArgumentException} if a template would lose its isolation in a transaction that the listener has not
+     * declared.
+     *
+     * @param owner the name of the listener's bean, or of its container if it is no bean
+     */
+    @SuppressWarnings("ReferenceEquality") // a plain @Transactional equals UNDECLARED
+    void requireIsolationKept(TransactionAttribute asked, Object listener, String owner, Supplier<SqlPushes> sql) {
+        if (asked == UNDECLARED) {
+            new TemplateIsolation(beans, () -> sql.get().database()).requireKept(listener, owner);
+        }
+    }
+
     List<ListenerInterceptor<?>> interceptors() {
         return beans.getBeanProvider(ListenerInterceptor.class).orderedStream().<ListenerInterceptor<?>>map(bean -> bean).toList();
     }
