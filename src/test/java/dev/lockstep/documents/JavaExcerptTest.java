@@ -43,7 +43,7 @@ class JavaExcerptTest {
                 "src/test/java/dev/lockstep/jobs/ClientJobsIT.java", "src/test/java/dev/lockstep/spring/SpringRecipesIT.java",
                 "src/test/java/dev/lockstep/worker/setup/Users.java", "src/test/java/dev/lockstep/worker/setup/JsonHabitsIT.java",
                 "src/test/java/dev/lockstep/client/OrdersExample.java", "src/test/java/dev/lockstep/spring/SpringExamplesIT.java",
-                "src/test/java/dev/lockstep/spring/SpringChangedPayloadsIT.java", "src/test/resources/spring/RetriedTransfers.java",
+                "src/test/java/dev/lockstep/spring/SpringChangedPayloadsIT.java",
                 "src/test/java/dev/lockstep/spring/SpringHibernateIT.java", "src/test/java/dev/lockstep/spring/SpringStoppingIT.java",
                 "src/test/java/dev/lockstep/spring/SpringModulithIT.java")
             .flatMap(JavaExcerptTest::files).map(JavaExcerptTest::read).collect(Collectors.joining());
