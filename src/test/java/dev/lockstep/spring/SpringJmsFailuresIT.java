@@ -244,6 +244,15 @@ class SpringJmsFailuresIT extends OnSharedServer {
     }
 
     @SpringTest
+    void soHasThatOfAnApplicationWhoseMessagesCommitSeparately() {
+        jobs = new TestQueue("ordered", false, "retryLimit", 1);
+        try (ConfigurableApplicationContext context = new Application().withJms().with("lockstep.jms.transactional", false)
+                .with("jobs", jobs.name()).start(NotJoining.class, SpringJmsContainersIT.Ours.class)) {
+            assertDeadLetterHasTheException("transacted");
+        }
+    }
+
+    @SpringTest
     void aCallHasItsInterceptorsItsMdcAndTheTraceOfAnyPush() {
         try (ConfigurableApplicationContext context = start("auto", Watchers.class)) {
             List<String> seen = context.getBean(Shop.class).seen;
