@@ -12,6 +12,7 @@ import org.junit.platform.suite.api.Suite;
     "dev.lockstep.spring.SpringAheadOfTimeIT",
     "dev.lockstep.spring.SpringCacheIT",
     "dev.lockstep.spring.SpringChangedPayloadsIT",
+    "dev.lockstep.spring.SpringClientIT",
     "dev.lockstep.spring.SpringConsumerIT",
     "dev.lockstep.spring.SpringConventionsIT",
     "dev.lockstep.spring.SpringDiscoveryIT",
