@@ -247,6 +247,14 @@ create table lockstep.groupless_queue (
 alter table lockstep.groupless_queue replica identity full;
 CREATE INDEX groupless_queue_id ON lockstep.groupless_queue USING btree (queue_id);
 
+create table lockstep.heartbeat (
+    holder text not null,
+    node text not null,
+    lease_seconds integer,
+    heard_at timestamp with time zone not null,
+    PRIMARY KEY (holder)
+) with (fillfactor=50);
+
 create table lockstep.intake (
     id bigint not null generated always as identity,
     writer xid8 not null default pg_current_xact_id(),

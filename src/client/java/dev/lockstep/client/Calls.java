@@ -27,17 +27,18 @@ final class Calls {
     private final Supplier<String> traceparent;
     private final Duration patience;
     private final boolean takesTurns;
+    private final Heartbeat heartbeat;
     /** Keys of a client grow, so those of calls at one time are together in the server's index. */
     private final String keyPrefix = UUID.randomUUID() + "-";
     private final AtomicLong keys = new AtomicLong();
 
     Calls(Transport http, List<URI> servers, Supplier<String> token, Supplier<String> traceparent, Duration timeout, Duration patience) {
         this(http, servers.stream().map(server -> server.toString().replaceFirst("/$", "")).toList(), new AtomicInteger(), token,
-            traceparent, timeout, patience, false);
+            traceparent, timeout, patience, false, new Heartbeat());
     }
 
     private Calls(Transport http, List<String> servers, AtomicInteger current, Supplier<String> token, Supplier<String> traceparent,
-                  Duration timeout, Duration patience, boolean takesTurns) {
+                  Duration timeout, Duration patience, boolean takesTurns, Heartbeat heartbeat) {
         this.http = http;
         this.servers = servers;
         this.current = current;
@@ -46,14 +47,15 @@ final class Calls {
         this.traceparent = traceparent;
         this.patience = patience;
         this.takesTurns = takesTurns;
+        this.heartbeat = heartbeat;
     }
 
     Calls with(Duration otherPatience) {
-        return new Calls(http, servers, current, token, traceparent, timeout, otherPatience, takesTurns);
+        return new Calls(http, servers, current, token, traceparent, timeout, otherPatience, takesTurns, heartbeat);
     }
 
     Calls with(Supplier<String> otherToken) {
-        return new Calls(http, servers, current, otherToken, traceparent, timeout, patience, takesTurns);
+        return new Calls(http, servers, current, otherToken, traceparent, timeout, patience, takesTurns, new Heartbeat());
     }
 
     /** Returns a copy that wraps exceptions of the token supplier in a {@link FailedCalls.NoTokenException}. */
@@ -72,23 +74,29 @@ final class Calls {
     }
 
     Calls waitingAtMost(Duration limit) {
-        return new Calls(http, servers, current, token, traceparent, limit.compareTo(timeout) < 0 ? limit : timeout, patience, takesTurns);
+        return new Calls(http, servers, current, token, traceparent, limit.compareTo(timeout) < 0 ? limit : timeout, patience, takesTurns,
+            heartbeat);
     }
 
     /** Returns a copy whose calls count towards the {@link SendLimit}. */
     Calls takingTurns() {
-        return new Calls(http, servers, current, token, traceparent, timeout, patience, true);
+        return new Calls(http, servers, current, token, traceparent, timeout, patience, true, heartbeat);
     }
 
     /** Returns a copy for background calls. It uses the current server, and its failures do not make other calls fail over. */
     Calls aside() {
-        return new Calls(http, servers, new AtomicInteger(current.get()), token, traceparent, timeout, patience, takesTurns);
+        return new Calls(http, servers, new AtomicInteger(current.get()), token, traceparent, timeout, patience, takesTurns, heartbeat);
     }
 
     /** For each server, calls that go to it alone, wait so long and are not repeated. */
     List<Calls> toEach(Duration limit) {
         return servers.stream().map(server -> new Calls(http, List.of(URI.create(server)), token, traceparent, limit, Duration.ZERO))
             .toList();
+    }
+
+    /** Of the consumers of all clients that share these connections and this token. */
+    Heartbeat heartbeat() {
+        return heartbeat;
     }
 
     /** Of the trace that this thread is in, or null. */

@@ -21,6 +21,7 @@ final class ConsumerContext {
     private final Calls calls;
     private final Subscription subscription;
     private final boolean isTransactional;
+    private final Heartbeat heartbeat;
     private final RepeatableCalls briefCalls;
     private final RepeatableCalls renewals;
     private final TimedOutCalls timedOutCalls = new TimedOutCalls();
@@ -38,6 +39,7 @@ final class ConsumerContext {
         this.calls = ofClient.markingMissingTokens();
         this.subscription = subscription;
         this.isTransactional = isTransactional;
+        this.heartbeat = ofClient.heartbeat();
         this.briefCalls = new RepeatableCalls(calls.with(Duration.ofSeconds(2)));
         this.renewals = new RepeatableCalls(calls.waitingAtMost(Duration.ofMillis(Math.max(1000, 250L * subscription.leaseSeconds()))));
     }
@@ -63,6 +65,11 @@ final class ConsumerContext {
     /** Whether the consumer acks in the transactions of its handler. */
     boolean isTransactional() {
         return isTransactional;
+    }
+
+    /** Only transactional consumers take part in it: a second run of their jobs does no harm. */
+    Heartbeat heartbeat() {
+        return heartbeat;
     }
 
     NextAttempt nextAttempt() {

@@ -52,7 +52,7 @@ public final class Claims {
     private record PopClaims(ClaimDecision decision, LeaseId lease) {
         static PopClaims of(ClaimDecision decision) {
             List<Long> partitionIds = decision.claims().stream().map(Claim::partitionId).toList();
-            return new PopClaims(decision, partitionIds.isEmpty() ? null : LeaseId.of(partitionIds));
+            return new PopClaims(decision, partitionIds.isEmpty() ? null : LeaseId.of(partitionIds).heldBy(decision.request().holder()));
         }
 
         Stream<LeasedClaim> leased() {

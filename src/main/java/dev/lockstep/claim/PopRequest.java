@@ -37,10 +37,11 @@ import java.util.regex.Pattern;
  * @param perPartition the most messages of an ordered partition, and one if it was delivered before; 0 if the batch alone decides
  * @param maxUnordered the most unordered messages of a work queue; 0 if the batch alone decides
  * @param isOfJms whether a missing queue is created with the options of Jakarta Messaging
+ * @param holder whose heartbeats keep the lease; empty if it lasts its whole time in any case
  */
 public record PopRequest(int batch, int partitions, boolean waits, long timeoutMillis, String group, boolean autoAck,
                          long leaseSeconds, Subscription subscription, boolean conflation, String where, String whereFault,
-                         Autopilot autopilot, int perPartition, int maxUnordered, boolean isOfJms, MessageMemory memory) {
+                         Autopilot autopilot, int perPartition, int maxUnordered, boolean isOfJms, MessageMemory memory, String holder) {
     private static final Pattern INTEGER = Pattern.compile("[+-]?[0-9]{1,30}");
 
     /** Whether the client leaves sizes to the server. */
@@ -50,7 +51,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
     public PopRequest(int batch, int partitions, boolean waits, long timeoutMillis, String group, boolean autoAck, long leaseSeconds,
                       Subscription subscription, boolean conflation) {
         this(batch, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, null, null, Autopilot.OFF, 0, 0,
-            false, MessageMemory.NONE);
+            false, MessageMemory.NONE, "");
     }
 
     /**
@@ -64,7 +65,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
     /** The parameters of all pops. Clients send namespace, task and autopilot unasked. */
     public static final KnownNames PARAMETERS = KnownNames.of("parameter of a pop", "batch", "partitions", "wait", "timeout", "consumerGroup",
             "autoAck", "commitOnDelivery", "leaseSeconds", "subscriptionMode", "subscriptionFrom", "conflation", "namespace", "task",
-            "autopilot", "where", "frames", "perPartition", "maxUnordered", "jms")
+            "autopilot", "where", "frames", "perPartition", "maxUnordered", "jms", "holder")
         .advising("the path names it: /api/v1/pop/queue/{queue}/partition/{partition}", "queue", "partition")
         .advising("use batch", "limit", "count", "max", "batchSize")
         .advising("use leaseSeconds", "leaseTime", "visibilityTimeout");
@@ -104,7 +105,15 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
             (int) number(query, "perPartition", 0, 1, Integer.MAX_VALUE),
             (int) number(query, "maxUnordered", 0, 1, Integer.MAX_VALUE),
             flag(query, "jms"),
-            MessageMemory.NONE);
+            MessageMemory.NONE,
+            holder(text(query, "holder")));
+    }
+
+    private static String holder(String text) {
+        if (!text.isEmpty() && !LeaseId.HOLDER.matcher(text).matches()) {
+            throw new Refusal(ErrorCode.BAD_REQUEST, "holder must be 6 of 0-9 and a-f");
+        }
+        return text;
     }
 
     /** The pop of a handler in the server: it leases up to a batch of one partition, and waits without a timeout. */
@@ -115,7 +124,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
         boolean autoAck = false;
         boolean conflation = false;
         return new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, new Subscription(mode, null),
-            conflation, where, null, Autopilot.OFF, batch, 0, false, MessageMemory.NONE);
+            conflation, where, null, Autopilot.OFF, batch, 0, false, MessageMemory.NONE, "");
     }
 
     /** A query parameter as it was sent, empty if it is absent. */
@@ -187,7 +196,13 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
     /** The same request as a consumer of Jakarta Messaging makes it. */
     public PopRequest ofJms() {
         return new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, where,
-            whereFault, autopilot, perPartition, maxUnordered, true, memory);
+            whereFault, autopilot, perPartition, maxUnordered, true, memory, holder);
+    }
+
+    /** The same request of another holder. */
+    public PopRequest heldBy(String other) {
+        return new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, where,
+            whereFault, autopilot, perPartition, maxUnordered, isOfJms, memory, other);
     }
 
     /** The same request once it is served from the unordered messages of a work queue. */
@@ -198,18 +213,18 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
     /** The same request for so many messages of an ordered partition, or one of a work queue. */
     public PopRequest forRun(int messages) {
         return new PopRequest(messages, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, where,
-            whereFault, autopilot, messages, 1, isOfJms, memory);
+            whereFault, autopilot, messages, 1, isOfJms, memory, holder);
     }
 
     private PopRequest sized(int messages, int claimed, Autopilot by) {
         return new PopRequest(messages, claimed, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, where,
-            whereFault, by, perPartition, maxUnordered, isOfJms, memory);
+            whereFault, by, perPartition, maxUnordered, isOfJms, memory, holder);
     }
 
     /** The same request for one claim of a handler. */
     public PopRequest reserving(MessageMemory ofClaim) {
         return new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck, leaseSeconds, subscription, conflation, where,
-            whereFault, autopilot, perPartition, maxUnordered, isOfJms, ofClaim);
+            whereFault, autopilot, perPartition, maxUnordered, isOfJms, ofClaim, holder);
     }
 
     /** Whether it may get the messages of a group with this filter, which is null for none. */
@@ -221,7 +236,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
     public PopRequest discovering() {
         long seconds = leaseSeconds > 0 ? leaseSeconds : DISCOVERY_LEASE_SECONDS;
         return new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck, seconds, subscription, conflation, where,
-            whereFault, autopilot, perPartition, maxUnordered, isOfJms, memory);
+            whereFault, autopilot, perPartition, maxUnordered, isOfJms, memory, holder);
     }
 
     /**
@@ -231,7 +246,7 @@ public record PopRequest(int batch, int partitions, boolean waits, long timeoutM
     public PopRequest waitingFrom(Instant start) {
         return !subscription.mode().isNew() ? this : new PopRequest(batch, partitions, waits, timeoutMillis, group, autoAck,
             leaseSeconds, new Subscription(SubscriptionMode.NEW, start), conflation, where, whereFault, autopilot, perPartition, maxUnordered,
-            isOfJms, memory);
+            isOfJms, memory, holder);
     }
 
     /** Why the parameters contradict each other, null if they do not (contract section B.3). */

@@ -15,8 +15,13 @@ import java.util.regex.Pattern;
  */
 public record LeaseId(UUID token, List<Long> partitionIds) {
     private static final long PARTITION_BITS = (1L << 62) - 1;
+    private static final long HAS_HOLDER = 1L << 62;
+    private static final int BITS_AFTER_HOLDER = 40;
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final Pattern FORM = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}(\\.[0-9a-f]{1,15}){0,63}");
+
+    /** The id of a holder: somebody whose leases end when its heartbeats do. */
+    public static final Pattern HOLDER = Pattern.compile("[0-9a-f]{6}");
 
     /** A century. A much longer lease would not fit a timestamp. */
     public static final long MAX_SECONDS = 3_155_760_000L;
@@ -35,6 +40,20 @@ public record LeaseId(UUID token, List<Long> partitionIds) {
     /** A new lease on single messages of a work queue. Its UUID has version 7, so that its acks need not lock the cursor to know that. */
     public static LeaseId ofOpenMessages(long partitionId) {
         return new LeaseId(new UUID(RANDOM.nextLong() & ~0xF000L | 0x7000L, 1L << 63 | partitionId), List.of(partitionId));
+    }
+
+    /** The same lease of a holder, or of none if that is empty. Its UUID begins with the holder, and a bit that no other has says so. */
+    public LeaseId heldBy(String holder) {
+        if (holder.isEmpty()) {
+            return this;
+        }
+        long high = Long.parseLong(holder, 16) << BITS_AFTER_HOLDER | token.getMostSignificantBits() & (1L << BITS_AFTER_HOLDER) - 1;
+        return new LeaseId(new UUID(high, token.getLeastSignificantBits() | HAS_HOLDER), partitionIds);
+    }
+
+    /** SQL for the holder of a token; null if it has none. */
+    public static String holderOf(String token) {
+        return "case when substr(%1$s::text, 20, 1) = 'c' then left(%1$s::text, 6) end".formatted(token);
     }
 
     /** Whether the text, which may be null, names such a lease. */

@@ -68,6 +68,21 @@ public class LeaseRepository extends PipelineRepository {
         return Stream.of(ends.list(), ofOpen.list(), skipped).flatMap(List::stream).toList();
     }
 
+    /** Lets the lease of an ordered partition expire now, unless a transaction has locked it. Returns whether it has. */
+    public boolean expireOrdered(CursorKey cursor, UUID token) {
+        return runAlone(pipeline -> CursorLockRepository.lockFree(pipeline, List.of(cursor))).count() > 0
+            && runAlone(pipeline -> CursorWriteRepository.expire(pipeline, cursor, token)).count() > 0;
+    }
+
+    /** The same for open messages. Their cursor may never be free on a busy queue, so this waits a moment, and then fails as locked. */
+    public boolean expireOpen(CursorKey cursor, UUID token) {
+        return runAlone(pipeline -> {
+            pipeline.waitAtMost(CursorLockRepository.OUT_OF_ORDER_WAIT);
+            CursorLockRepository.lock(pipeline, List.of(cursor));
+            return OpenMessageWriteRepository.expire(pipeline, cursor, token);
+        }).count() > 0;
+    }
+
     /** Whether a cursor or an open message still has this lease. */
     public boolean isLive(UUID tenant, LeaseId lease) {
         return !held(tenant, lease).isEmpty();

@@ -57,6 +57,8 @@ public final class HandlerQueue {
         private Transactions transactions;
         @Inject
         private HeldRepository held;
+        @Inject
+        private HeartbeatJob heartbeat;
 
         /**
          * A queue for the handlers of a group.
@@ -89,7 +91,7 @@ public final class HandlerQueue {
 
     private final Factory node;
     private final PopTarget target;
-    private final PopRequest request;
+    private volatile PopRequest request;
     private volatile Consumer<UUID> onNewQueue = _ -> { };
     private volatile @Nullable UUID knownQueueId;
     private volatile boolean mayHaveLostFilter;
@@ -111,6 +113,16 @@ public final class HandlerQueue {
     /** The same queue for a message-driven bean. */
     public HandlerQueue ofJms() {
         return new HandlerQueue(node, target, request.ofJms());
+    }
+
+    /** Lets its leases end early if this node dies. Only for a transactional handler, where a second run does no harm. */
+    public void endLeasesWithNode() {
+        request = request.heldBy(node.heartbeat.begin());
+    }
+
+    /** The holder of its leases; empty for none. */
+    public String holder() {
+        return request.holder();
     }
 
     /** Sets what gets the queue's id before the first message, and again when it changes. If that throws, no message is taken yet. */

@@ -138,15 +138,15 @@ public class Pulls {
 
     /** Leases the first of these messages that can be delivered to a consumer without a group. */
     public Optional<LeasedBatch> take(Caller caller, String queue, String partition, List<Long> offsets, long leaseSeconds) {
-        return take(caller, queue, partition, offsets, leaseSeconds, MessageMemory.NONE);
+        return take(caller, queue, partition, offsets, leaseSeconds, MessageMemory.NONE, "");
     }
 
     /** The same for a handler. */
     public Optional<LeasedBatch> take(Caller caller, String queue, String partition, List<Long> offsets, long leaseSeconds,
-                                      MessageMemory memory) {
+                                      MessageMemory memory, String holder) {
         require(!offsets.isEmpty() && offsets.size() <= Queues.MAX_OFFSETS && offsets.stream().allMatch(one -> one != null && one >= 0),
             "offsets must be 1 to " + Queues.MAX_OFFSETS + " numbers from 0");
-        PopRequest request = request("", leaseSeconds, 1).reserving(memory);
+        PopRequest request = request("", leaseSeconds, 1).reserving(memory).heldBy(holder);
         PopTarget target = PopTarget.partition(queue, partition.isEmpty() ? Push.DEFAULT_PARTITION : partition);
         long reached = -1;
         while (!pops.areClosed()) {

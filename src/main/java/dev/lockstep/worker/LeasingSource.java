@@ -113,7 +113,8 @@ final class LeasingSource implements MessageSource {
         HandlerPlan plan = worker.plan();
         MessageMemory memory = new MessageMemory(queue, false);
         return memory.during(() -> selector.next((partition, offsets) -> services.pulls()
-                .take(Caller.ANONYMOUS, plan.queue(), partition, offsets, plan.leaseSeconds(), memory).map(LeasedBatch::messages),
+                .take(Caller.ANONYMOUS, plan.queue(), partition, offsets, plan.leaseSeconds(), memory, queue.holder())
+                .map(LeasedBatch::messages),
             leased -> leased.get(0).message().offset()).orElse(List.of()), leased -> leased.stream().map(HeldMessage::message).toList());
     }
 

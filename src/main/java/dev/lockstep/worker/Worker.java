@@ -65,6 +65,9 @@ final class Worker implements RunningHandler {
         this.handler = handler;
         this.plan = plan;
         this.queue = queue;
+        if (plan.isTransactional()) {
+            queue.endLeasesWithNode();
+        }
         this.services = services;
         this.undeployment = new UndeploymentDetector(
             () -> WildFlyApplication.isIncomplete(handler.type()) || PayaraApplication.isStopping(handler.type()), System::nanoTime);

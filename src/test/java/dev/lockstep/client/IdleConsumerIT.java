@@ -33,8 +33,8 @@ class IdleConsumerIT extends ConsumerFixture {
 
     private Gateway gateway(UnaryOperator<String> paths) throws IOException {
         return new Gateway(step -> null, answer -> answer, path -> {
-            // the group is checked once, before the first pop
-            if (!path.equals("/api/v1/pull/check") || !requests.isEmpty()) {
+            // the group is checked once, before the first pop, and heartbeats are the client's
+            if (!path.endsWith("/heartbeat") && (!path.equals("/api/v1/pull/check") || !requests.isEmpty())) {
                 requests.add(path);
             }
             return paths.apply(path);

@@ -39,6 +39,15 @@ class LeaseIdTest {
     }
 
     @Test
+    void keepsItsKindAndItsPartitionsWithAHolder() {
+        LeaseId several = LeaseId.of(List.of(7L, 8L)).heldBy("fe01dc");
+        assertTrue(several.text().matches("fe01dc..-....-6...-c000-000000000007.8"), several.text());
+        assertEquals(Optional.of(several), LeaseId.parse(several.text()));
+        assertTrue(LeaseId.isOfOpenMessages(LeaseId.ofOpenMessages(7).heldBy("000000").text()));
+        assertNotEquals(several, LeaseId.of(List.of(7L, 8L)).heldBy("fe01dc"));
+    }
+
+    @Test
     void isAUuidForOnePartition() {
         LeaseId lease = LeaseId.of(List.of(7L));
         assertEquals(lease.text(), UUID.fromString(lease.text()).toString());

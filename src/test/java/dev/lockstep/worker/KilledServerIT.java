@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Test;
  * again. A message that is at work whenever the server dies becomes a dead letter.
  */
 class KilledServerIT {
+    private static final String WORK = "quiet-lists";
+
     @Test
     void settlesEachMessageOnceWithItsWorkAfterAnyKill() throws Exception {
         ServerProcess server = ServerProcess.shared();
@@ -40,6 +42,7 @@ class KilledServerIT {
         ScriptedMessages.await().until(() -> scenes.keySet().stream().allMatch(stage -> stage.held(database).size() == 1));
 
         awaitAttempts(deadly, 1);
+        String job = beginLongLease(broker, database);
         server.kill9();
         for (ScriptedMessages messages : scenes.values()) {
             assertEquals(List.of(), messages.rows(0));
@@ -71,6 +74,19 @@ class KilledServerIT {
         next.awaitSettled(1);
         assertEquals("true", database.text("select (at >= ?::timestamptz)::text from handled where place = ?", leaseEnd, next.place(0)));
         configure(broker, 0, 60, 0);
+
+        // the lease of the first dead node would last for an hour
+        ScriptedMessages.await().until(() -> database.number("select count(*) from handled where place = ? and attempt > 1", job) == 1);
+        database.execute("delete from handled where place = ?", job);
+    }
+
+    /** Returns the place of a job of a work queue, on which a transactional handler works. */
+    private static String beginLongLease(Broker broker, TestDatabase database) {
+        broker.http().post("/api/v1/configure", Map.of("queue", WORK, "options", Map.of("ordered", false, "leaseTime", 3600)));
+        broker.push(List.of(Broker.item(WORK, null, Broker.unique("m"),
+            Map.of("attempts", List.of(List.of("own", "park:600000", "completed"), List.of("insert", "completed"))))));
+        return ScriptedMessages.await().until(() -> database.texts("select place from handled where word = 'own' and place like ?",
+            WORK + "/%"), places -> !places.isEmpty()).getFirst();
     }
 
     private static void configure(Broker broker, int maxDeliveries, int leaseTime, int maxLeased) {

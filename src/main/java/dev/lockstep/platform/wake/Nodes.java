@@ -2,11 +2,14 @@ package dev.lockstep.platform.wake;
 
 import dev.lockstep.platform.BuildVersion;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /** This node, and the other nodes of the same database that have sent something recently. */
 @ApplicationScoped
@@ -38,6 +41,13 @@ class Nodes {
             noteGap();
         }
         return isNew;
+    }
+
+    /** This node, and the others that have sent something within this time. */
+    List<String> heardWithin(Duration time) {
+        long since = System.nanoTime() - time.toNanos();
+        return Stream.concat(Stream.of(self), lastSeen.entrySet().stream().filter(seen -> seen.getValue() - since > 0).map(Map.Entry::getKey))
+            .toList();
     }
 
     /** Commits of another node may have gone unreported. */
