@@ -109,6 +109,7 @@ public class WorkerRuntime extends HandlerHost {
     private Settings settings;
     private final Map<HandlerDeployment, List<Worker>> deployed = new HashMap<>();
     private final Map<HandlerDeployment, Waiting> waiting = new ConcurrentHashMap<>();
+    private final HandlerGroups groups = new HandlerGroups();
     private final SlotTurns sharedTurns = new SlotTurns(System::nanoTime);
     private final SharingNotice sharingNotice = new SharingNotice(System::nanoTime);
     /** As of the latest start or change. A server that is stopping may not tell it any more. */
@@ -165,6 +166,7 @@ public class WorkerRuntime extends HandlerHost {
         List<DeclaredQueues.Declared> declarations = declared.declare(nameOf(deployment), queuesOf(deployment), schedules);
         ApplicationStart start = ApplicationStart.of(classLoaderOf(deployment));
         markStarted(starting, () -> {
+            groups.add(deployment, start, workers);
             deployed.put(deployment, workers);
             declared.keep(deployment, declarations);
             waiting.put(deployment, new Waiting(start, schedules));
@@ -270,6 +272,7 @@ public class WorkerRuntime extends HandlerHost {
         boolean wasAdmitted;
         synchronized (this) {
             workers = deployed.remove(deployment);
+            groups.remove(deployment);
             Cell.first().run(() -> declared.forget(deployment));
             wasAdmitted = waiting.remove(deployment) == null;
         }

@@ -30,7 +30,10 @@ public @interface QueueHandler {
     /** The queue. It is created with the default options if it does not exist. */
     String queue();
 
-    /** The consumer group. Without one the handler shares the queue with all other consumers that name no group. */
+    /**
+     * The consumer group. Without one the handler shares the queue with all other consumers that name no group. The deployment fails if
+     * another of its handlers has the same queue and group.
+     */
     String group() default "";
 
     /**

@@ -36,7 +36,7 @@ public final class ApplicationStart {
             }
             Optional<PayaraApplication> onPayara = PayaraApplication.using(loader).stream().findFirst();
             if (onPayara.isPresent()) {
-                return new ApplicationStart(onPayara.get()::phase);
+                return new ApplicationStart(onPayara.get()::phase, onPayara.get().identity());
             }
         } catch (ReflectiveOperationException | RuntimeException e) {
             warn(e);
@@ -44,6 +44,11 @@ public final class ApplicationStart {
         }
         // on Payara, an application may have failed before Lockstep started
         return new ApplicationStart(() -> PayaraApplication.isModuleLoader(loader) ? StartPhase.FAILED : StartPhase.STARTED);
+    }
+
+    /** Whether both follow the same deployment, as the modules of an EAR do. */
+    public boolean isOfSameApplication(ApplicationStart other) {
+        return identity.equals(other.identity);
     }
 
     /** For one round of questions. Asks once for each application, because WildFly's answer reads all its services. */

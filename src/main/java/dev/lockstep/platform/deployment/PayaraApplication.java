@@ -58,6 +58,11 @@ public final class PayaraApplication {
         return MODULE_LOADERS.contains(loader.getClass().getName());
     }
 
+    /** The same for all handlers of this deployment, and another for the next deployment. */
+    Object identity() {
+        return entry;
+    }
+
     StartPhase phase() throws ReflectiveOperationException {
         if (!entries().contains(entry)) {
             return StartPhase.FAILED;

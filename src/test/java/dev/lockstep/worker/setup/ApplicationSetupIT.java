@@ -15,6 +15,7 @@ import dev.lockstep.testing.LockstepArchive;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.worker.PunctualHandler;
 import dev.lockstep.worker.beside.BesideHandlers;
+import java.io.File;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +36,7 @@ class ApplicationSetupIT extends SetupCase {
           <name>java:app/%s</name><class-name>org.postgresql.%s</class-name><server-name>localhost</server-name>
           <port-number>%d</port-number><database-name>postgres</database-name><user>postgres</user><password>%s</password>
         </data-source>""";
+    private static final File WITH_SERVICES = new File("docs/quickstart/src/main/webapp/WEB-INF/jboss-all.xml");
     private static final String UNITS = """
         <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
           <persistence-unit name="together"><jta-data-source>jdbc/lockstep</jta-data-source></persistence-unit>
@@ -60,6 +63,29 @@ class ApplicationSetupIT extends SetupCase {
     @Deployment(name = "regularLists", managed = false, testable = false)
     static WebArchive regularLists() {
         return application("regular-lists.war").addClass(RegularListHandler.class);
+    }
+
+    @Deployment(name = "rivals", managed = false, testable = false)
+    static WebArchive rivals() {
+        return HeldStart.war("rivals.war", Rivals.class, Rivals.Stock.class, Rivals.Carts.class).addAsWebInfResource(WITH_SERVICES);
+    }
+
+    @Deployment(name = "rivalModules", managed = false, testable = false)
+    static EnterpriseArchive rivalModules() {
+        return ShrinkWrap.create(EnterpriseArchive.class, "rivals.ear").addAsManifestResource(WITH_SERVICES).addAsModules(
+            HeldStart.war("stock.war", Rivals.class, Rivals.Stock.class), HeldStart.war("carts.war", Rivals.class, Rivals.Carts.class));
+    }
+
+    @Deployment(name = "parted", managed = false, testable = false)
+    static WebArchive parted() {
+        return HeldStart.war("parted.war", Rivals.class, Rivals.Stock.class, Rivals.Carts.class).addAsWebInfResource(WITH_SERVICES)
+            .addAsResource(new StringAsset(Rivals.Carts.class.getName() + "/QueueHandler/group=cart"),
+                "META-INF/microprofile-config.properties");
+    }
+
+    @Deployment(name = "otherCarts", managed = false, testable = false)
+    static WebArchive otherCarts() {
+        return HeldStart.war("other-carts.war", Rivals.class, Rivals.Carts.class).addAsWebInfResource(WITH_SERVICES);
     }
 
     @Deployment(name = "pairs", managed = false, testable = false)
@@ -106,6 +132,29 @@ class ApplicationSetupIT extends SetupCase {
     void refusesAListHandlerInRegularMode() {
         assertThrows(Exception.class, () -> deploy("regularLists"));
         awaitLogged("RegularListHandler", "the mode of a ListHandler must be TRANSACTIONAL");
+    }
+
+    @Test
+    void refusesTwoHandlersOfOneGroup() {
+        assertRivalsAreRefused("rivals");
+    }
+
+    @Test
+    void refusesTwoHandlersOfOneGroupInTheModulesOfAnEar() {
+        assertRivalsAreRefused("rivalModules");
+    }
+
+    private void assertRivalsAreRefused(String deployment) {
+        assertThrows(Exception.class, () -> deploy(deployment));
+        awaitLogged("Rivals$Stock", "Rivals$Carts", "the default group of the queue rivals", "one class with concurrency",
+            "docs/upgrading.md#listeners-that-share-a-group");
+        Awaitility.await().until(() -> running(Rivals.Stock.class) + running(Rivals.Carts.class) == 0);
+    }
+
+    @Test
+    void acceptsAConfiguredGroupAndAHandlerOfAnotherDeployment() {
+        deploy("parted", "otherCarts");
+        assertEquals(List.of(1L, 2L), List.of(running(Rivals.Stock.class), running(Rivals.Carts.class)));
     }
 
     @Test
