@@ -2,6 +2,7 @@ package dev.lockstep.step;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.Module;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
@@ -38,6 +39,11 @@ public final class ForeignMappings {
     /** Returns a mapper like this one that knows each {@link JsonTree}, and calls {@link #check}. The given mapper is not changed. */
     public static ObjectMapper addTo(ObjectMapper mapper) {
         return MapperCopies.withForeignModule(mapper);
+    }
+
+    /** Returns a module that reads the names of JSON-B, and refuses a property for a field that the mapper cannot set. */
+    public static Module completeReads() {
+        return new CompleteReads();
     }
 
     /**

@@ -12,7 +12,6 @@ import com.fasterxml.jackson.databind.util.LRUMap;
 import com.fasterxml.jackson.databind.util.LookupCache;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
-import dev.lockstep.internal.CompleteReads;
 import dev.lockstep.internal.WriteLosses;
 import java.lang.ref.SoftReference;
 import java.util.Collections;

@@ -3,7 +3,6 @@ package dev.lockstep.spring;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.lockstep.internal.CompleteReads;
 import dev.lockstep.internal.WriteLosses;
 import dev.lockstep.step.ForeignMappings;
 import java.lang.reflect.Type;
@@ -41,6 +40,6 @@ record Jackson2Converter(ObjectMapper mapper) implements AdjustableConverter {
 
     @Override
     public AdjustableConverter keepingFields() {
-        return new Jackson2Converter(mapper.copy().registerModules(new CompleteReads(), WriteLosses.module()));
+        return new Jackson2Converter(mapper.copy().registerModules(ForeignMappings.completeReads(), WriteLosses.module()));
     }
 }

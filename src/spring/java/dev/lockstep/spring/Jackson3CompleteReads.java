@@ -25,7 +25,7 @@ import tools.jackson.databind.introspect.AnnotatedParameter;
 import tools.jackson.databind.introspect.NopAnnotationIntrospector;
 import tools.jackson.databind.module.SimpleModule;
 
-/** What {@link dev.lockstep.internal.CompleteReads} is for Jackson 2. */
+/** What {@link ForeignMappings#completeReads} is for Jackson 2. */
 @NullMarked
 final class Jackson3CompleteReads extends SimpleModule {
     private static final long serialVersionUID = 1;

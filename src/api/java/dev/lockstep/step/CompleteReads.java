@@ -1,4 +1,4 @@
-package dev.lockstep.internal;
+package dev.lockstep.step;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -17,7 +17,8 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
 import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
 import com.fasterxml.jackson.databind.module.SimpleModule;
-import dev.lockstep.step.ForeignMappings;
+import dev.lockstep.internal.HiddenFields;
+import dev.lockstep.internal.UnreadFields;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * one for a field that it cannot set.
  */
 @NullMarked
-public final class CompleteReads extends SimpleModule {
+final class CompleteReads extends SimpleModule {
     private static final long serialVersionUID = 1;
 
     private final transient UnreadFields unread = new UnreadFields();
@@ -43,7 +44,7 @@ public final class CompleteReads extends SimpleModule {
         }
     }
 
-    public CompleteReads() {
+    CompleteReads() {
         super(CompleteReads.class.getName());
     }
 
