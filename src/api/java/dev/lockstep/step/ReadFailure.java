@@ -109,6 +109,9 @@ public final class ReadFailure {
         if (is("InvalidFormatException") && target != null && target.isEnum()) {
             return Optional.of(enumeration + " has no such constant" + deploy);
         }
+        if (is("InvalidTypeIdException") && message.matches("(?si).*not (a )?subtype.*")) {
+            return Optional.of("the value is of another subtype. Read their common supertype, or use a group with a filter");
+        }
         if (is("InvalidTypeIdException")) {
             return Optional.of(message.startsWith("Could not resolve type id") ? "the type has no such subtype" + deploy
                 : "the value names no subtype. Set a defaultImpl in @JsonTypeInfo");

@@ -25,11 +25,14 @@ public final class ChangedPayloads {
     }
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
-    @JsonSubTypes(@JsonSubTypes.Type(value = Cash.class, name = "cash"))
-    sealed interface Payment permits Cash {
+    @JsonSubTypes({@JsonSubTypes.Type(value = Cash.class, name = "cash"), @JsonSubTypes.Type(value = Card.class, name = "card")})
+    sealed interface Payment permits Cash, Card {
     }
 
     record Cash() implements Payment {
+    }
+
+    record Card() implements Payment {
     }
 
     record Sale(List<Invoice> invoices, Payment payment) {
@@ -55,6 +58,7 @@ public final class ChangedPayloads {
             () -> assertSays(Invoice.class, "{'customer':'a','cents':47114711471}", "cents", "out of range", "wider type"),
             () -> assertSays(int.class, "47114711471", "out of range"),
             () -> assertSays(Sale.class, "{'payment':{'type':'secret'}}", "payment", "no such subtype", "replay"),
+            () -> assertSays(Cash.class, "{'type':'card'}", "another subtype", "supertype", "filter"),
             () -> assertSays(Sale.class, "{'payment':{}}", "payment", "names no subtype"),
             () -> assertSays(Limits.class, "{'secret':'x'}", "*"),
             () -> assertSays(Balances.class, "{'secret':'x'}", "*"),
