@@ -35,7 +35,8 @@ class SpringModulithIT extends OnSharedServer {
     record Forwarder(LockstepTemplate lockstep) {
         @EventListener
         void forward(OrderEvent event) {
-            lockstep.push("order-events", event, push -> push.partition("order-" + event.orderId()));
+            String type = event.getClass().getSimpleName();
+            lockstep.push("order-events", event, push -> push.partition("order-" + event.orderId()).header("type", type));
         }
     }
 
@@ -62,11 +63,9 @@ class SpringModulithIT extends OnSharedServer {
     }
 
     record Carts(JdbcTemplate jdbc) {
-        @LockstepListener(queue = "order-events", group = "cart")
-        void clearCart(OrderEvent event) {
-            if (event instanceof OrderPlaced placed) {
-                clear(placed);
-            }
+        @LockstepListener(queue = "order-events", group = "cart", where = "headers.type = 'OrderPlaced'")
+        void clearCart(OrderPlaced placed) {
+            clear(placed);
         }
 
         private void clear(OrderPlaced order) {
@@ -75,7 +74,7 @@ class SpringModulithIT extends OnSharedServer {
     }
 
     @SpringTest
-    void eachReactionGetsEveryEventAndNoCancellationOvertakesItsOrder() {
+    void eachReactionGetsItsEventsAndNoCancellationOvertakesItsOrder() {
         Row.createTable();
         TestDatabase.ofTestServer().execute("create sequence spring_attempt owned by spring_row.id");
         try (ConfigurableApplicationContext context = new Application().using("Jackson").with("lockstep.listener.concurrency", 4)
