@@ -74,7 +74,9 @@ interface WhatLiesAround {
         }
         String list = "/api/v1/dlq?payloadContains=1&limit=10" + (namesQueue ? "&queue=" + queue : "");
         Map<String, Object> request = new HashMap<>(Map.of("payloadContains", "1", "limit", 10, "dryRun", true));
-        request.put("queue", namesQueue ? queue : null);
+        if (namesQueue) {
+            request.put("queue", queue);
+        }
 
         assertCosts("dead_letter", ROWS, 40, MANY / 2, () -> {
             String next = broker().http().get(list).json().get("next").asText();
