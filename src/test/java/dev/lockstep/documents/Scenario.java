@@ -47,7 +47,11 @@ final class Scenario {
 
     private Scenario(Http http, Predicate<String> mentions) {
         this.http = http;
-        if (mentions.test("invoices|43|44|" + DEAD_LETTER)) {
+        if (mentions.test("groups/positions")) {
+            // all scenarios share this name
+            checked(http.delete("/api/v1/consumer-groups/positions"));
+        }
+        if (mentions.test("invoices|groups/positions|43|44|" + DEAD_LETTER)) {
             createInvoices();
         }
         if (mentions.test("kv")) {
