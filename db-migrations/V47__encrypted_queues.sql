@@ -1,6 +1,6 @@
-select ${schema}.lock_for_migration('${schema}.queue');
-select ${schema}.lock_for_migration('${schema}.timer');
-select ${schema}.lock_for_migration('${schema}.buffered_message');
+lock table ${schema}.queue in share row exclusive mode;
+lock table ${schema}.timer in share row exclusive mode;
+lock table ${schema}.buffered_message in share row exclusive mode;
 
 -- The names of encrypted queues. A row outlives its queue. Triggers keep it, so that it also binds nodes of 2.0.0.
 create table ${schema}.encrypted_queue (

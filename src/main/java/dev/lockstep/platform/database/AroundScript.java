@@ -3,7 +3,9 @@ package dev.lockstep.platform.database;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.flywaydb.core.api.callback.Callback;
 import org.flywaydb.core.api.callback.Context;
 import org.flywaydb.core.api.callback.Event;
@@ -65,9 +67,11 @@ final class AroundScript implements Callback {
 
     private void prepare(MigrationSession session, int version) {
         session.execute("set local lock_timeout = '10s'; set local idle_in_transaction_session_timeout to default");
-        List<String> tables = scripts.stream()
+        Map<String, LockMode> tables = new LinkedHashMap<>();
+        scripts.stream()
             .filter(script -> version > MigrationScript.LAST_SINGLE ? script.version() >= version : script.version() == version)
-            .flatMap(MigrationScript::lockedTables).distinct().map(table -> schema.quotedName() + "." + table).toList();
+            .flatMap(MigrationScript::locks)
+            .forEach(lock -> tables.merge(schema.quotedName() + "." + lock.table(), lock.mode(), LockMode::orStronger));
         TableLocks.take(session, tables, patience);
         role = session.texts("select current_setting('role')").get(0);
         SchemaOwner.actAs(session, schema);

@@ -18,8 +18,12 @@ record MigrationScript(int version, String file, String text) {
     static final int LAST_SINGLE = 39;
 
     private static final Pattern LOCKED = Pattern.compile("lock_for_migration\\('\\$\\{schema}\\.(\\w+)'\\)");
+    private static final Pattern SHARED = Pattern.compile("(?m)^lock table \\$\\{schema}\\.(\\w+) in share row exclusive mode");
     private static final Pattern RELATION = Pattern.compile("create [a-z ]*(?:table|view|sequence) \\$\\{schema}\\.(\\w+)");
     private static final Pattern FUNCTION = Pattern.compile("create [a-z ]*function \\$\\{schema}\\.(\\w+)\\(([^)]*)");
+
+    record Lock(String table, LockMode mode) {
+    }
 
     /** Reads the scripts of these history entries, and skips entries for which this release has no script. */
     static List<MigrationScript> of(MigrationInfo... entries) {
@@ -39,9 +43,10 @@ record MigrationScript(int version, String file, String text) {
         return text.replace("${schema}", schema.quotedName());
     }
 
-    /** The tables that the script passes to {@code lock_for_migration}. */
-    Stream<String> lockedTables() {
-        return find(LOCKED);
+    /** The tables that the script passes to {@code lock_for_migration}, and those that it locks only against writers. */
+    Stream<Lock> locks() {
+        return Stream.concat(find(LOCKED).map(table -> new Lock(table, LockMode.AGAINST_ALL)),
+            find(SHARED).map(table -> new Lock(table, LockMode.AGAINST_WRITERS)));
     }
 
     /** The tables, views and sequences that the script creates. */

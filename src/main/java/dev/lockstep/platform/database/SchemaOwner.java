@@ -1,6 +1,7 @@
 package dev.lockstep.platform.database;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
@@ -66,7 +67,7 @@ final class SchemaOwner {
         for (List<String> command : MigrationSession.call(database, session -> session.rows(COMMANDS, values))) {
             MigrationSession.run(database, session -> {
                 if (Boolean.parseBoolean(command.get(2))) {
-                    TableLocks.take(session, List.of(command.get(1)), TableLocks.PATIENCE);
+                    TableLocks.take(session, Map.of(command.get(1), LockMode.AGAINST_ALL), TableLocks.PATIENCE);
                 }
                 session.execute(command.get(0));
             });

@@ -4,9 +4,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -32,6 +35,7 @@ final class TableLocks {
 
     private final MigrationSession session;
     private final TableUsers users;
+    private final Map<String, LockMode> modes;
     private final List<String> order;
     private final long patienceMillis;
     /** A wait of this length ends before a session that starts waiting for the migration meanwhile checks for deadlocks. */
@@ -49,10 +53,11 @@ final class TableLocks {
         }
     }
 
-    private TableLocks(MigrationSession session, List<String> tables, Duration patience) {
+    private TableLocks(MigrationSession session, SequencedMap<String, LockMode> tables, Duration patience) {
         this.session = session;
         this.users = new TableUsers(session);
-        this.order = new ArrayList<>(tables);
+        this.modes = tables;
+        this.order = new ArrayList<>(tables.keySet());
         this.patienceMillis = patience.toMillis();
         this.safeWaitMillis = Math.min(BRIEF_MILLIS, Long.parseLong(session.texts(DEADLOCK_MILLIS).get(0)) / 2);
     }
@@ -60,10 +65,11 @@ final class TableLocks {
     /**
      * Locks the tables until the transaction ends, and skips missing ones. Does nothing on Citus, whose locks are on the workers.
      *
-     * @param tables their names in SQL syntax
+     * @param tables by their names in SQL syntax, in the order of the first try
      */
-    static void take(MigrationSession session, List<String> tables, Duration patience) {
-        List<String> existing = tables.stream().filter(table -> session.finds("select where to_regclass(?) is not null", table)).toList();
+    static void take(MigrationSession session, Map<String, LockMode> tables, Duration patience) {
+        SequencedMap<String, LockMode> existing = new LinkedHashMap<>(tables);
+        existing.keySet().removeIf(table -> !session.finds("select where to_regclass(?) is not null", table));
         if (!existing.isEmpty() && !session.finds(Citus.INSTALLED)) {
             String limit = session.texts("show lock_timeout").get(0);
             TableLocks locks = new TableLocks(session, existing, patience);
@@ -87,7 +93,7 @@ final class TableLocks {
         while (true) {
             long start = System.nanoTime();
             // a long try beside a long transaction would stop the queues in vain
-            boolean isWorthWaiting = order.stream().flatMap(table -> users.of(table).stream())
+            boolean isWorthWaiting = order.stream().flatMap(table -> users.of(table, modeOf(table)).stream())
                 .allMatch(user -> user.age().toMillis() < LONGEST_MILLIS);
             Optional<String> obstacle = tryAll(isWorthWaiting ? budgetMillis : BRIEF_MILLIS);
             if (obstacle.isEmpty()) {
@@ -129,7 +135,7 @@ final class TableLocks {
     }
 
     private boolean lockFirst(String table, long millis) {
-        boolean isLocked = lock(table, "access exclusive", millis);
+        boolean isLocked = lock(table, modeOf(table).sql(), millis);
         if (isLocked && lostMillis.containsKey(table)) {
             usedByShortJobs.add(table);
         }
@@ -143,14 +149,18 @@ final class TableLocks {
     private boolean lockNext(String table, long leftMillis) {
         long start = System.nanoTime();
         do {
-            if (users.waitForUs(table)) {
+            if (users.waitForUs(table, modeOf(table))) {
                 return false;
             }
-            if (lock(table, "access exclusive", Math.min(safeWaitMillis, leftMillis - millisSince(start)))) {
+            if (lock(table, modeOf(table).sql(), Math.min(safeWaitMillis, leftMillis - millisSince(start)))) {
                 return true;
             }
         } while (usedByShortJobs.contains(table) && millisSince(start) < leftMillis);
         return false;
+    }
+
+    private LockMode modeOf(String table) {
+        return Objects.requireNonNull(modes.get(table));
     }
 
     private boolean lock(String table, String mode, long millis) {
@@ -173,7 +183,7 @@ final class TableLocks {
 
     private TableInUse givingUp(String table) {
         return new TableInUse("The migration could not lock the table " + table + " in " + patienceMillis / 1000 + " s. These "
-            + "transactions use it: " + users.of(table).stream().limit(NAMED_SESSIONS).map(TableUsers.User::description)
+            + "transactions use it: " + users.of(table, modeOf(table)).stream().limit(NAMED_SESSIONS).map(TableUsers.User::description)
                 .collect(Collectors.joining("; ", "[", "]"))
             + ". End the long ones or pause their queues, and try again (docs/upgrading.md)");
     }

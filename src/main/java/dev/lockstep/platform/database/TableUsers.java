@@ -12,8 +12,8 @@ import org.jspecify.annotations.NullMarked;
 final class TableUsers {
     private static final String LOCKS = """
         select distinct pid, virtualtransaction from pg_locks
-        where locktype = 'relation' and relation = ?::regclass and granted and pid is distinct from pg_backend_pid()
-          and database = (select oid from pg_database where datname = current_database())""";
+        where locktype = 'relation' and relation = ?::regclass and mode <> all (?::text[]) and granted
+          and pid is distinct from pg_backend_pid() and database = (select oid from pg_database where datname = current_database())""";
     private static final String USERS = """
         select l.virtualtransaction, coalesce(extract(epoch from clock_timestamp() - a.xact_start) * 1000, 0)::bigint,
             concat_ws(', ', coalesce('pid ' || l.pid, 'a prepared transaction'), 'user ' || to_json(a.usename),
@@ -37,18 +37,18 @@ final class TableUsers {
         this.session = session;
     }
 
-    /** Returns the transactions that use the table, the oldest first. */
-    List<User> of(String table) {
+    /** Returns the transactions that are in the way of this lock, the oldest first. */
+    List<User> of(String table, LockMode mode) {
         session.execute("select pg_stat_clear_snapshot()");
         long now = System.nanoTime();
-        return session.rows(USERS, table).stream().map(row -> {
+        return session.rows(USERS, table, mode.compatible()).stream().map(row -> {
             long watchedMillis = Duration.ofNanos(now - firstSeenNanos.computeIfAbsent(row.get(0), any -> now)).toMillis();
             return new User(row.get(2), Duration.ofMillis(Math.max(watchedMillis, Long.parseLong(row.get(1)))));
         }).sorted(Comparator.comparing(User::age).reversed()).toList();
     }
 
-    /** Whether a user of the table waits for this session, directly or through others. */
-    boolean waitForUs(String table) {
-        return session.finds(WAITING_FOR_US, table);
+    /** Whether one of those transactions waits for this session, directly or through others. */
+    boolean waitForUs(String table, LockMode mode) {
+        return session.finds(WAITING_FOR_US, table, mode.compatible());
     }
 }

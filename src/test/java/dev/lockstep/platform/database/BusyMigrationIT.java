@@ -73,6 +73,35 @@ class BusyMigrationIT {
         migrate();
     }
 
+    /** Each job reads its queue. So does the firing of timers, which holds their table meanwhile. */
+    @Test
+    void addsTriggersBesideALongReaderAndFiringTimers() {
+        ReleasedData.load(11, database);
+        String read = "select from lockstep.queue where false for key share";
+        startJobs(session -> session.run("delete from lockstep.timer where false").run(read).run("select pg_sleep(random() / 20)"));
+        try (SqlSession job = session().run(read)) {
+            new SchemaMigration(database.dataSource(), SCHEMA, "a test's database", Duration.ofSeconds(20)).run(Duration.ZERO);
+
+            assertTrue(database.number(VERSION) >= 47);
+            job.commit();
+        }
+    }
+
+    @Test
+    void namesOnlyTheWritersThatKeepATriggerFromItsTable() {
+        ReleasedData.load(11, database);
+        try (SqlSession writer = session().run("set application_name = 'writer'").run("delete from lockstep.queue where false");
+             SqlSession reader = session().run("set application_name = 'reader'").run("select from lockstep.queue")) {
+            SchemaMigration impatient = new SchemaMigration(database.dataSource(), SCHEMA, "a test's database", Duration.ofSeconds(2));
+
+            String reason = assertThrows(IllegalStateException.class, () -> impatient.run(Duration.ZERO)).toString();
+
+            assertTrue(reason.contains("\"writer\"") && !reason.contains("\"reader\""), reason);
+            writer.commit();
+            reader.commit();
+        }
+    }
+
     @Test
     void leavesTheCursorsFreeWhileALongJobHoldsItsAck() {
         ReleasedData.load(8, database);

@@ -37,8 +37,19 @@ class MigrationScriptTest {
             unannounced(new MigrationScript(99, "", "create table ${schema}.a (id bigint references ${schema}.queue)")));
     }
 
+    @Test
+    void aLockAgainstWritersIsEnoughOnlyForATrigger() {
+        String lock = "lock table ${schema}.queue in share row exclusive mode; ";
+
+        assertEquals(List.of(), unannounced(new MigrationScript(99, "", lock + "create trigger t after insert on ${schema}.queue")));
+        assertEquals(List.of("queue"), unannounced(new MigrationScript(99, "", lock + "alter table ${schema}.queue add a int")));
+    }
+
     private static List<String> unannounced(MigrationScript script) {
-        List<String> held = Stream.concat(script.lockedTables(), script.relations()).toList();
-        return LOCKING.matcher(script.text()).results().map(found -> found.group(1)).filter(table -> !held.contains(table)).toList();
+        return LOCKING.matcher(script.text()).results()
+            .filter(found -> script.relations().noneMatch(found.group(1)::equals))
+            .filter(found -> script.locks().noneMatch(lock -> lock.table().equals(found.group(1))
+                && (lock.mode() == LockMode.AGAINST_ALL || found.group().startsWith("trigger"))))
+            .map(found -> found.group(1)).toList();
     }
 }
