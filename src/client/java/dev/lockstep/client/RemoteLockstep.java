@@ -61,6 +61,16 @@ public interface RemoteLockstep extends Lockstep {
     Consuming consume(Subscription subscription, StepHandler handler);
 
     /**
+     * Like {@code consume}, for a handler that gets up to {@link Subscription#messagesPerTransaction} messages in one call, and returns one
+     * step for them.
+     *
+     * @throws IllegalArgumentException if the subscription asks for acks in the background
+     */
+    default Consuming consumeLists(Subscription subscription, StepListHandler handler) {
+        throw new UnsupportedOperationException("consumeLists");
+    }
+
+    /**
      * Starts to handle the messages of a queue, each in a transaction of the application that also acks it.
      *
      * @param database Lockstep's database. Each message that is being handled takes one of its connections

@@ -114,8 +114,8 @@ final class TransactionalHandling implements Consumer.Handler {
             if (attempt instanceof Attempt.Committed committed) {
                 assignment.settled(committed.messages());
             } else if (attempt instanceof Attempt.ListFailed list) {
-                settlement.logFailure(list.failure() instanceof TransactionProgress.NotCompleted ? Level.DEBUG : Level.WARNING,
-                    "A list that begins with " + settlement.subject() + " has failed, and its messages run one by one", list.failure());
+                settlement.logFailedList(list.failure() instanceof TransactionProgress.NotCompleted ? Level.DEBUG : Level.WARNING,
+                    list.failure());
                 assignment.repeatEach(list.messages(), list.mayHaveCommitted());
             } else if (attempt instanceof Attempt.NotAcked notAcked) {
                 notAcked(notAcked.failure());
