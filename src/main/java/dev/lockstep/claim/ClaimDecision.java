@@ -314,7 +314,12 @@ public final class ClaimDecision {
 
     /** How many partitions the pop may still claim under the same lease. None if it has claimed nothing: then it begins anew. */
     public int missing() {
-        return claims.isEmpty() || isFull() ? 0 : request.partitions() - claims.size();
+        return claims.isEmpty() ? 0 : room();
+    }
+
+    /** The same for a pop that cannot begin anew. */
+    public int room() {
+        return isFull() ? 0 : request.partitions() - claims.size();
     }
 
     /** Decides on further partitions. Those that are not among the candidates are gone. */

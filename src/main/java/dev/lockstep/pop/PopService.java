@@ -96,7 +96,7 @@ public class PopService {
     public Supplier<List<Optional<Delivery>>> claim(Pipeline pipeline, List<PopCall> calls, Company company) {
         Map<List<PopCall>, Supplier<List<ClaimDecision>>> byKind = new LinkedHashMap<>();
         calls.stream().filter(PopCall::mayClaim).collect(Collectors.groupingBy(PopCall::kind, LinkedHashMap::new, Collectors.toList()))
-            .values().forEach(some -> byKind.put(some, lock(pipeline, some)));
+            .values().forEach(some -> byKind.put(some, lock(pipeline, some, company)));
         return () -> {
             Map<PopCall, Optional<Delivery>> deliveries = new HashMap<>();
             byKind.forEach((some, decisions) -> {
@@ -110,7 +110,7 @@ public class PopService {
     }
 
     /** Adds the statements that lock the candidates of calls of one kind. The result decides. */
-    private Supplier<List<ClaimDecision>> lock(Pipeline pipeline, List<PopCall> calls) {
+    private Supplier<List<ClaimDecision>> lock(Pipeline pipeline, List<PopCall> calls, Company company) {
         UUID tenant = calls.get(0).tenant();
         List<PopRequest> requests = calls.stream().map(PopCall::request).toList();
         if (calls.get(0).target() instanceof PopCall.Named named) {
@@ -124,7 +124,7 @@ public class PopService {
                 found.decide(requests, calls.stream().map(call -> call.ownOf(call.partitionIds(), found)).toList()).iterator();
             Map<PopCall, ClaimDecision> decisions = new LinkedHashMap<>();
             calls.forEach(call -> decisions.put(call, decided.next()));
-            addMissing(decisions, requests, new HashSet<>(ids));
+            addMissing(decisions, requests, new HashSet<>(ids), company);
             return List.copyOf(decisions.values());
         };
     }
@@ -145,7 +145,7 @@ public class PopService {
     }
 
     /** A pop that claims fewer partitions than it asked for goes on with others for a while: its lease cannot grow afterwards. */
-    private void addMissing(Map<PopCall, ClaimDecision> decisions, List<PopRequest> requests, Set<Long> locked) {
+    private void addMissing(Map<PopCall, ClaimDecision> decisions, List<PopRequest> requests, Set<Long> locked, Company company) {
         UUID tenant = decisions.keySet().iterator().next().tenant();
         Map<ClaimDecision, List<Long>> added = new HashMap<>();
         int times = 1;
@@ -153,7 +153,7 @@ public class PopService {
         do {
             added.clear();
             for (Map.Entry<PopCall, ClaimDecision> entry : decisions.entrySet()) {
-                int missing = entry.getValue().missing();
+                int missing = company.holdsPartitions() ? entry.getValue().room() : entry.getValue().missing();
                 List<Long> more = missing == 0 ? List.of() : entry.getKey().more(Math.min(times * missing, MAX_ADDED));
                 if (!more.isEmpty()) {
                     added.put(entry.getValue(), more);

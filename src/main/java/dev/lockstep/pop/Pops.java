@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
@@ -141,7 +142,7 @@ public class Pops {
         Selection selection = index.select();
         Delivery delivery = Delivery.nothing(request);
         int limit = request.partitions();
-        List<Long> next = selection.next(limit);
+        List<Long> next = selection.first(request);
         while (!next.isEmpty()) {
             try {
                 delivery = claim(index, new PopCall(index.tenant(), request, next, selection::next).reading(index.target()));
@@ -245,11 +246,14 @@ public class Pops {
         if (own.isEmpty() && index.ready() == 0) {
             indexes.checkLeases(index);
         }
-        Set<Long> candidates = new LinkedHashSet<>(index.take(request.partitions(), own));
-        if (candidates.size() < request.partitions()) {
+        Set<Long> candidates = new LinkedHashSet<>(index.take(request, own));
+        IntFunction<List<Long>> more = _ -> List.of();
+        if (candidates.size() < request.partitions() && index.fill(List.copyOf(candidates), request)) {
+            more = index::take;
+        } else if (candidates.size() < request.partitions()) {
             candidates.addAll(index.deliverable(own.stream()));
         }
-        return new StepPop(pop.target(), request, index, new PopCall(caller.tenant(), request, List.copyOf(candidates), limit -> List.of())
+        return new StepPop(pop.target(), request, index, new PopCall(caller.tenant(), request, List.copyOf(candidates), more)
             .reading(pop.target()).sharing(index.shared(candidates)).under(index.limits(candidates)));
     }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.ready;
 
 import dev.lockstep.claim.ClaimDecision;
+import dev.lockstep.claim.PopRequest;
 import dev.lockstep.limit.Uptime;
 import dev.lockstep.ready.RoundRobin.Partition;
 import dev.lockstep.ready.RoundRobin.State;
@@ -11,6 +12,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -130,8 +132,28 @@ final class KnownPartitions {
 
     /** Takes out the partitions whose turn it is, at most so many. */
     List<Long> take(int limit) {
+        return take(limit, Long.MAX_VALUE, 0);
+    }
+
+    /** The same, but no more once their backlogs would fill the pop. */
+    List<Long> take(int limit, PopRequest request) {
+        return take(limit, request.batch(), shareOf(request));
+    }
+
+    /** Whether the backlogs of these partitions would fill the pop. */
+    boolean fill(List<Long> ids, PopRequest request) {
+        return ids.stream().map(all::get).filter(Objects::nonNull).mapToLong(partition -> Math.min(partition.backlog, shareOf(request)))
+            .sum() >= request.batch();
+    }
+
+    private static long shareOf(PopRequest request) {
+        return request.perPartition() > 0 ? request.perPartition() : request.batch();
+    }
+
+    private List<Long> take(int limit, long wanted, long share) {
         List<Long> taken = new ArrayList<>();
-        while (taken.size() < limit && !ready.isEmpty()) {
+        long expected = 0;
+        while (taken.size() < limit && expected < wanted && !ready.isEmpty()) {
             Partition next = ready.first();
             if (gates.isClosed(next)) {
                 move(next, State.LIMITED);
@@ -139,6 +161,7 @@ final class KnownPartitions {
                 gates.pass(next);
                 move(next, State.IDLE);
                 taken.add(next.id);
+                expected += Math.min(next.backlog, share);
             }
         }
         for (Long id : taken) {

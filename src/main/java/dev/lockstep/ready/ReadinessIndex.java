@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -128,11 +129,19 @@ public final class ReadinessIndex {
         return partitions.take(limit);
     }
 
-    /** The same for a pop whose transaction settles messages of these partitions first, so that limits may allow others. */
-    public synchronized List<Long> take(int limit, List<Long> settled) {
+    /**
+     * Takes out as many as the pop probably needs. Its transaction settles messages of these partitions first, so limits may allow others.
+     */
+    public synchronized List<Long> take(PopRequest request, List<Long> settled) {
         settled.stream().map(partitions::find).filter(Objects::nonNull)
             .forEach(known -> gates.release(known.queueId, known, true).forEach(partitions::add));
-        return take(limit);
+        addDue();
+        return partitions.take(request.partitions(), request);
+    }
+
+    /** Whether these partitions probably have all the messages that the pop asks for. */
+    public synchronized boolean fill(List<Long> partitionIds, PopRequest request) {
+        return partitions.fill(partitionIds, request);
     }
 
     /** Those of the partitions that belong to the target, as far as the index knows, and are not paused. */
@@ -338,10 +347,20 @@ public final class ReadinessIndex {
 
         /** The next partitions, at most so many; none if the pop has seen all. To be followed by {@link #endAttempt}. */
         public List<Long> next(int limit) {
+            return next(limit, partitions::take);
+        }
+
+        /** The first partitions: as many as the pop probably needs. */
+        public List<Long> first(PopRequest request) {
+            return next(request.partitions(), limit -> partitions.take(limit, request));
+        }
+
+        private List<Long> next(int limit, IntFunction<List<Long>> take) {
             synchronized (ReadinessIndex.this) {
                 left += (int) (replacements() - replacements);
                 replacements = replacements();
-                List<Long> taken = take(Math.min(limit, left));
+                addDue();
+                List<Long> taken = take.apply(Math.min(limit, left));
                 left -= taken.size();
                 ofAttempt += taken.size();
                 if (ofAttempt > 1 && wideAttempt == null) {

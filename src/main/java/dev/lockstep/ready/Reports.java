@@ -150,6 +150,7 @@ final class Reports {
             refill.forgetRegistration();
         }
         decision.candidates().forEach(this::learnSharing);
+        decision.candidates().forEach(candidate -> learnBacklog(candidate, candidate.next()));
         if (!gates.isEmpty()) {
             decision.candidates()
                 .forEach(one -> gates.giveBack(partitions.get(one.partitionId()), decision.allowances()).forEach(partitions::add));
@@ -166,6 +167,7 @@ final class Reports {
         learnLeases(delivery, settled);
         for (Claim claim : delivery.claims()) {
             Partition partition = partitions.get(claim.partitionId());
+            learnBacklog(claim.candidate(), claim.end() + 1);
             gates.goOn(partition);
             partition.unreadableSince = KnownPartitions.NEVER;
             partitions.serve(partition, Uptime.now());
@@ -206,6 +208,15 @@ final class Reports {
     private static boolean limitsLeases(Candidate candidate) {
         Limits limits = candidate.limits();
         return limits != null && limits.maxLeased() > 0;
+    }
+
+    /** Offsets tell the backlog only if the group gets each message in its order. */
+    private void learnBacklog(Candidate candidate, long next) {
+        Partition partition = partitions.find(candidate.partitionId());
+        if (partition != null) {
+            boolean getsAll = candidate.sharing() == null && !candidate.conflation() && candidate.window() == null;
+            partition.backlog = getsAll ? Math.max(0, candidate.ripeEnd() - next) : 0;
+        }
     }
 
     private void learnSharing(Candidate candidate) {

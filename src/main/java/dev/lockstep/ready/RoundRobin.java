@@ -45,6 +45,8 @@ final class RoundRobin {
         long queueId;
         /** Whether any number of pops may look at it at once. Then it stays ready until one finds it empty. */
         boolean shared;
+        /** How many messages it had for the group when a pop last looked, besides those that the pop took. 0 if that is not known. */
+        long backlog;
         long reportedAt;
         State state = State.IDLE;
         long priority;

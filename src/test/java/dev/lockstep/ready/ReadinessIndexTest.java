@@ -302,7 +302,20 @@ class ReadinessIndexTest {
     @Test
     void aStepThatSettlesMessagesMayTakeOthers() {
         reachTheLimit("queue", false);
-        assertEquals(List.of(2L), index.take(5, List.of(1L)));
+        assertEquals(List.of(2L), index.take(request(5, 5), List.of(1L)));
+    }
+
+    @Test
+    void aPopTakesOnlyThePartitionsWhoseKnownBacklogsFillIt() {
+        ready(1, 2, 3, 4);
+        assertEquals(List.of(1L, 2L, 3L, 4L), index.select().first(request(10, 10)), "nothing is known yet");
+        index.learn(delivery(request(10, 10), new Partition(1, 0, 13), new Partition(2, 0, 4), new Partition(3, 0, 50),
+            new Partition(4, 0, 50)), true);
+
+        assertEquals(List.of(2L, 3L), index.select().first(request(10, 10)));
+        assertEquals(List.of(4L, 1L), index.take(request(53, 10), List.of()));
+        assertTrue(index.fill(List.of(4L, 1L), request(53, 10)));
+        assertFalse(index.fill(List.of(4L, 1L), request(54, 10)));
     }
 
     @Test
