@@ -19,6 +19,17 @@ import java.util.function.Supplier;
 final class Calls {
     private static final long MAX_CLAIM_SECONDS = 10;
 
+    /** How the next call of a thread is sent. Steps with equal ways may share a call. The token is null if there is none. */
+    record Way(AtomicInteger server, Duration timeout, boolean takesTurns, String token) {
+    }
+
+    /** What the copies that send the same tokens have in common. */
+    private record OfToken(Heartbeat heartbeat, SharedSteps steps) {
+        OfToken() {
+            this(new Heartbeat(), new SharedSteps());
+        }
+    }
+
     private final Transport http;
     private final List<String> servers;
     private final AtomicInteger current;
@@ -27,18 +38,18 @@ final class Calls {
     private final Supplier<String> traceparent;
     private final Duration patience;
     private final boolean takesTurns;
-    private final Heartbeat heartbeat;
+    private final OfToken ofToken;
     /** Keys of a client grow, so those of calls at one time are together in the server's index. */
     private final String keyPrefix = UUID.randomUUID() + "-";
     private final AtomicLong keys = new AtomicLong();
 
     Calls(Transport http, List<URI> servers, Supplier<String> token, Supplier<String> traceparent, Duration timeout, Duration patience) {
         this(http, servers.stream().map(server -> server.toString().replaceFirst("/$", "")).toList(), new AtomicInteger(), token,
-            traceparent, timeout, patience, false, new Heartbeat());
+            traceparent, timeout, patience, false, new OfToken());
     }
 
     private Calls(Transport http, List<String> servers, AtomicInteger current, Supplier<String> token, Supplier<String> traceparent,
-                  Duration timeout, Duration patience, boolean takesTurns, Heartbeat heartbeat) {
+                  Duration timeout, Duration patience, boolean takesTurns, OfToken ofToken) {
         this.http = http;
         this.servers = servers;
         this.current = current;
@@ -47,15 +58,15 @@ final class Calls {
         this.traceparent = traceparent;
         this.patience = patience;
         this.takesTurns = takesTurns;
-        this.heartbeat = heartbeat;
+        this.ofToken = ofToken;
     }
 
     Calls with(Duration otherPatience) {
-        return new Calls(http, servers, current, token, traceparent, timeout, otherPatience, takesTurns, heartbeat);
+        return new Calls(http, servers, current, token, traceparent, timeout, otherPatience, takesTurns, ofToken);
     }
 
     Calls with(Supplier<String> otherToken) {
-        return new Calls(http, servers, current, otherToken, traceparent, timeout, patience, takesTurns, new Heartbeat());
+        return new Calls(http, servers, current, otherToken, traceparent, timeout, patience, takesTurns, new OfToken());
     }
 
     /** Returns a copy that wraps exceptions of the token supplier in a {@link FailedCalls.NoTokenException}. */
@@ -75,17 +86,17 @@ final class Calls {
 
     Calls waitingAtMost(Duration limit) {
         return new Calls(http, servers, current, token, traceparent, limit.compareTo(timeout) < 0 ? limit : timeout, patience, takesTurns,
-            heartbeat);
+            ofToken);
     }
 
     /** Returns a copy whose calls count towards the {@link SendLimit}. */
     Calls takingTurns() {
-        return new Calls(http, servers, current, token, traceparent, timeout, patience, true, heartbeat);
+        return new Calls(http, servers, current, token, traceparent, timeout, patience, true, ofToken);
     }
 
     /** Returns a copy for background calls. It uses the current server, and its failures do not make other calls fail over. */
     Calls aside() {
-        return new Calls(http, servers, new AtomicInteger(current.get()), token, traceparent, timeout, patience, takesTurns, heartbeat);
+        return new Calls(http, servers, new AtomicInteger(current.get()), token, traceparent, timeout, patience, takesTurns, ofToken);
     }
 
     /** For each server, calls that go to it alone, wait so long and are not repeated. */
@@ -96,7 +107,17 @@ final class Calls {
 
     /** Of the consumers of all clients that share these connections and this token. */
     Heartbeat heartbeat() {
-        return heartbeat;
+        return ofToken.heartbeat();
+    }
+
+    /** Each consumer has its own, so a stop that interrupts it disturbs no other. */
+    SharedSteps sharedSteps() {
+        return ofToken.steps();
+    }
+
+    /** Asks for the token, which may depend on the thread. */
+    Way way() {
+        return new Way(current, timeout, takesTurns, bearer());
     }
 
     /** Of the trace that this thread is in, or null. */
@@ -146,17 +167,25 @@ final class Calls {
         return send("POST", path, body, headers, Duration.ZERO);
     }
 
+    /** The same with the token that was asked for before. */
+    HttpResponse<String> post(String path, String body, Map<String, String> headers, Way way) throws IOException, InterruptedException {
+        return inTurn(() -> sendNow("POST", path, body, headers, Duration.ZERO, way.token()));
+    }
+
     /** Any call, likewise. @param wait for how long the server may hold it back */
     HttpResponse<String> send(String method, String path, String body, Map<String, String> headers, Duration wait)
             throws IOException, InterruptedException {
-        SendLimit.Send<HttpResponse<String>> send = () -> sendNow(method, path, body, headers, wait);
+        return inTurn(() -> sendNow(method, path, body, headers, wait, bearer()));
+    }
+
+    private HttpResponse<String> inTurn(SendLimit.Send<HttpResponse<String>> send) throws IOException, InterruptedException {
         return takesTurns ? http.sendLimit.inTurn(timeout, send) : send.run();
     }
 
-    private HttpResponse<String> sendNow(String method, String path, String body, Map<String, String> headers, Duration wait)
+    private HttpResponse<String> sendNow(String method, String path, String body, Map<String, String> headers, Duration wait, String bearer)
             throws IOException, InterruptedException {
         int server = current.get();
-        HttpRequest.Builder request = request(server, path, wait)
+        HttpRequest.Builder request = request(server, path, wait, bearer)
             .method(method, HttpRequest.BodyPublishers.ofString(WireText.encodableJson(body)));
         headers.forEach(request::header);
         try {
@@ -195,10 +224,9 @@ final class Calls {
         return keyPrefix + keys.incrementAndGet();
     }
 
-    private HttpRequest.Builder request(int server, String path, Duration wait) {
+    private HttpRequest.Builder request(int server, String path, Duration wait, String bearer) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(servers.get(server) + path)).timeout(timeout.plus(wait))
             .header("Content-Type", "application/json");
-        String bearer = bearer();
         return bearer == null ? request : request.header("Authorization", "Bearer " + bearer.strip());
     }
 

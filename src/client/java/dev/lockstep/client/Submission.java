@@ -3,6 +3,7 @@ package dev.lockstep.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.lockstep.internal.SmallSteps;
 import dev.lockstep.internal.WireText;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.AckError;
@@ -35,6 +36,7 @@ final class Submission {
         PLAIN_TEXT
     }
 
+    private static final String PATH = "/api/v1/transaction";
     /** After this many doubtful refusals in a row, which take a second and a half, an error text is suspected. */
     private static final int DOUBTFUL_REFUSALS = 5;
     /** What the server accepts. The quotes that the standard puts around a key do not count. */
@@ -49,6 +51,8 @@ final class Submission {
     /** The last failure after which the step may be committed. */
     private @Nullable StepFailedException unknown;
     private Remedy remedy = Remedy.NONE;
+    /** Only the first call may be shared. */
+    private boolean sharesNextCall;
     private int refusalsInARow;
     private List<String> plainerBodies = List.of();
 
@@ -75,6 +79,13 @@ final class Submission {
 
     Step step() {
         return step;
+    }
+
+    /** Lets a small step go with those of other threads. */
+    Submission sharingItsCall() {
+        sharesNextCall = body.length() <= SmallSteps.MAX_CHARACTERS && SmallSteps.hasSmallParts(step)
+            && tree.path("pop").path("batch").asInt() <= SmallSteps.MAX_POPPED;
+        return this;
     }
 
     Submission ifBodyIsRefused(Remedy chosen) {
@@ -174,7 +185,7 @@ final class Submission {
 
     private StepAnswer answer(String sent) {
         try {
-            return StepAnswer.of(calls.post("/api/v1/transaction", sent, headers));
+            return post(sent);
         } catch (SendLimit.NoTurnException e) {
             throw failure("overloaded", String.valueOf(e.getMessage()), false, e);
         } catch (ConnectException | HttpConnectTimeoutException e) {
@@ -191,6 +202,24 @@ final class Submission {
             // of the supplier of tokens, for example
             throw unknown == null ? e : failure("outcome_unknown", "the call could not be repeated", true, e);
         }
+    }
+
+    private StepAnswer post(String sent) throws IOException, InterruptedException {
+        if (!sharesNextCall || key == null) {
+            return StepAnswer.of(calls.post(PATH, sent, headers));
+        }
+        Calls.Way way = calls.way();
+        sharesNextCall = false;
+        SharedSteps.Entry entry = new SharedSteps.Entry(sent, key, headers.get("traceparent"));
+        return switch (calls.sharedSteps().send(calls, way, entry, () -> StepAnswer.of(calls.post(PATH, sent, headers, way)))) {
+            case SharedSteps.Answered(StepAnswer answer) -> answer;
+            case SharedSteps.Failed(IOException failure) -> throw failure;
+            case SharedSteps.Returned.NOT_APPLIED -> post(sent);
+            case SharedSteps.Returned.MAYBE_APPLIED -> {
+                unknown = failure("outcome_unknown", "the response was lost", true, null);
+                yield post(sent);
+            }
+        };
     }
 
     private StepFailedException failure(String code, String message, boolean isUnknown, @Nullable Throwable cause) {

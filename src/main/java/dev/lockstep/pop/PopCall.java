@@ -5,6 +5,7 @@ import dev.lockstep.claim.Delivery;
 import dev.lockstep.claim.PopRequest;
 import dev.lockstep.claim.PopTarget;
 import dev.lockstep.cursor.CursorKey;
+import dev.lockstep.internal.SmallSteps;
 import dev.lockstep.limit.Limits;
 import dev.lockstep.platform.batch.BatchedCall;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class PopCall implements BatchedCall {
     /** A larger pop gains nothing from a batch. */
-    static final int MAX_BATCHED_MESSAGES = 200;
+    static final int MAX_BATCHED_MESSAGES = SmallSteps.MAX_POPPED;
     /** The most messages that one batch asks the database for. */
     public static final int MAX_MESSAGES_OF_BATCH = 1600;
 

@@ -5,12 +5,13 @@ import dev.lockstep.platform.batch.Lanes;
 import dev.lockstep.platform.contention.LockWait;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.idempotency.IdempotentCalls;
-import dev.lockstep.pop.PopCall;
 import dev.lockstep.push.KnownPartitions;
 import dev.lockstep.step.StepRefusedException;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,8 +23,8 @@ import java.util.Optional;
 public class StepBatches {
     private static final System.Logger LOG = System.getLogger(StepBatches.class.getName());
 
-    private BatchCommitter<StepCall, Outcome> batches;
-    private BatchCommitter<StepCall, Outcome> patientBatches;
+    private BatchCommitter<StepGroup, List<Optional<Outcome>>> batches;
+    private BatchCommitter<StepGroup, List<Optional<Outcome>>> patientBatches;
 
     @Inject
     private Lanes lanes;
@@ -40,8 +41,8 @@ public class StepBatches {
 
     @PostConstruct
     void start() {
-        batches = new BatchCommitter<>(this::applyBatch, lanes, PopCall.MAX_MESSAGES_OF_BATCH);
-        patientBatches = new BatchCommitter<>(this::applyBatch, lanes, PopCall.MAX_MESSAGES_OF_BATCH);
+        batches = new BatchCommitter<>(this::applyBatch, lanes, StepGroup.MAX_WEIGHT);
+        patientBatches = new BatchCommitter<>(this::applyBatch, lanes, StepGroup.MAX_WEIGHT);
     }
 
     /**
@@ -61,9 +62,29 @@ public class StepBatches {
     }
 
     private Outcome commitInTurn(StepCall call) {
-        Optional<Outcome> outcome = call.fitsBatch() && known.holdsAllOf(call.tenant(), call.messages())
-            ? (call.isPatient() ? patientBatches : batches).commit(call) : Optional.empty();
+        StepGroup group = new StepGroup();
+        Optional<Outcome> outcome = fitsBatch(call) && group.add(call) ? inBatch(group).getFirst() : Optional.empty();
         return outcome.isPresent() ? outcome.get().tell() : commitAlone(call);
+    }
+
+    /** Whether the step is small, and its partitions probably exist. */
+    boolean fitsBatch(StepCall call) {
+        return call.fitsBatch() && known.holdsAllOf(call.tenant(), call.messages());
+    }
+
+    /** Returns an outcome for each step. It is empty if the step needs a transaction of its own; then nothing of it is written. */
+    List<Optional<Outcome>> commitTogether(StepGroup group) {
+        List<Optional<Outcome>> outcomes = group.calls().isEmpty() ? List.of() : inBatch(group);
+        for (int i = 0; i < outcomes.size() && history.isOn(); i++) {
+            StepCall call = group.calls().get(i);
+            outcomes.get(i).map(Outcome::refused).ifPresent(why -> record(call, why));
+        }
+        return outcomes;
+    }
+
+    private List<Optional<Outcome>> inBatch(StepGroup group) {
+        return (group.isPatient() ? patientBatches : batches).commit(group)
+            .orElseGet(() -> Collections.nCopies(group.calls().size(), Optional.empty()));
     }
 
     /** The transaction of the step has rolled back, so this needs another. */
@@ -78,8 +99,12 @@ public class StepBatches {
         }
     }
 
-    private List<Optional<Outcome>> applyBatch(List<StepCall> together) {
-        return calls.commitTogether(together, steps::applyBatch);
+    /** A group of which no step was decided counts as not answered. */
+    private List<Optional<List<Optional<Outcome>>>> applyBatch(List<StepGroup> groups) {
+        Iterator<Optional<Outcome>> outcomes =
+            calls.commitTogether(groups.stream().flatMap(group -> group.calls().stream()).toList(), steps::applyBatch).iterator();
+        return groups.stream().map(group -> Optional.of(group.calls().stream().map(_ -> outcomes.next()).toList())
+            .filter(own -> own.stream().anyMatch(Optional::isPresent))).toList();
     }
 
     private Outcome commitAlone(StepCall call) {

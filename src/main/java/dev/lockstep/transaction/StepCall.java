@@ -4,6 +4,7 @@ import dev.lockstep.ack.OpenAcks;
 import dev.lockstep.append.Origin;
 import dev.lockstep.cursor.CursorLockRepository.NamedCursor;
 import dev.lockstep.hold.HeldMessage;
+import dev.lockstep.internal.SmallSteps;
 import dev.lockstep.kv.KvKey;
 import dev.lockstep.message.NewMessage;
 import dev.lockstep.platform.contention.Footprint;
@@ -42,10 +43,6 @@ import java.util.stream.Stream;
  */
 public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage> messages, StepPop pop, IdempotencyKey key,
                        HandlerPart handler, boolean isAtCommit, CallRights rights, TraceContext trace) implements KeyedCall<Outcome> {
-    /** A batch does not make a larger step cheaper. */
-    static final int MAX_BATCHED_PARTS = 40;
-    static final int MAX_BATCHED_CHARACTERS = 65_536;
-
     public static StepCall of(Caller caller, Step step, TraceContext trace) {
         List<NewMessage> messages = parts(step, Push.class, push -> NewMessage.of(push, caller.producerSub(), trace));
         return new StepCall(caller, step, acks(step), messages, null, null, null, false, CallRights.UNRESTRICTED, trace);
@@ -154,14 +151,9 @@ public record StepCall(Caller caller, Step step, List<Ack> acks, List<NewMessage
         return caller.tenant();
     }
 
-    /**
-     * Whether the step is small enough for a batch. Positions may register groups, and reads of several keys share a size limit, so steps
-     * with either get their own transaction.
-     */
+    /** Whether the step is small enough for a batch. */
     boolean fitsBatch() {
-        int parts = step.operations().size() + step.keys().size() + step.timers().size();
-        return parts > 0 && parts <= MAX_BATCHED_PARTS && characters() <= MAX_BATCHED_CHARACTERS && step.positions().isEmpty()
-            && step.keys().stream().allMatch(KeyOperation.SingleKey.class::isInstance) && (pop == null || pop.fitsBatch())
+        return SmallSteps.hasSmallParts(step) && characters() <= SmallSteps.MAX_CHARACTERS && (pop == null || pop.fitsBatch())
             && archived().isEmpty();
     }
 

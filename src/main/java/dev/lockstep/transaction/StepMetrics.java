@@ -1,6 +1,7 @@
 package dev.lockstep.transaction;
 
 import dev.lockstep.platform.contention.PostponedException;
+import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.idempotency.RepeatedCallException;
 import dev.lockstep.platform.metrics.CallNames;
 import dev.lockstep.platform.metrics.Metrics;
@@ -13,6 +14,7 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
+import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.Provider;
 import java.util.Locale;
 
@@ -50,9 +52,16 @@ public class StepMetrics implements ContainerResponseFilter {
             count(Outcome.REPEATED, null, 1);
         } else if (response.getEntity() instanceof StepResponse step) {
             count(step.success() ? Outcome.COMMITTED : outcome(status), step.reason(), 1);
-        } else {
+        } else if (response.getEntity() instanceof StepBatchResponse batch) {
+            // a step that is sent alone counts then
+            batch.decided().forEach(step -> count(step.success() ? Outcome.COMMITTED : outcome(statusAlone(step)), step.reason(), 1));
+        } else if (!request.getUriInfo().getPath().endsWith("/batch")) {
             count(outcome(status), response.getEntity() instanceof ErrorResponse error ? error.code() : null, 1);
         }
+    }
+
+    private static int statusAlone(StepResponse refused) {
+        return refused.reason().equals(ErrorCode.QUEUE_FULL.wireName()) ? ErrorCode.QUEUE_FULL.status() : Response.Status.OK.getStatusCode();
     }
 
     private static Outcome outcome(int status) {

@@ -44,7 +44,7 @@ public final class StepParser {
         .advising("it belongs into each item", "queue", "partition", "transactionId");
     private static final KnownNames POSITION_FIELDS = KnownNames.of("field of a position", "queue", "consumerGroup", "partition", "offset",
         "metadata", "subscriptionMode");
-    private static final int BODY_DEPTH = 5;
+    static final int BODY_DEPTH = 5;
     private static final Pattern DIGITS = Pattern.compile("[0-9]+");
     private static final PushItemParser PUSHES = new PushItemParser(ErrorCode.BAD_REQUEST);
 

@@ -5,10 +5,12 @@ import com.fasterxml.jackson.annotation.JsonRawValue;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.github.f4b6a3.uuid.UuidCreator;
 import dev.lockstep.kv.KvResponse;
+import dev.lockstep.message.MemberHeader;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.pop.PopResponse;
 import dev.lockstep.pop.UndeliverablePops.WithMessages;
 import dev.lockstep.step.Ack;
+import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.step.StepRefusedException.FailedPrecondition;
@@ -30,7 +32,7 @@ import java.util.UUID;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record StepResponse(UUID transactionId, boolean success, String reason, String error, List<Element> results,
-                    @JsonUnwrapped Precondition precondition, PopResponse pop) implements WithMessages {
+                    @JsonUnwrapped Precondition precondition, PopResponse pop) implements WithMessages, StepBatchResponse.Entry {
 
     /** What a failed precondition adds. */
     record Precondition(boolean ok, int failedIndex, String kvReason, long version, @JsonRawValue @JsonInclude String value) {
@@ -83,6 +85,17 @@ record StepResponse(UUID transactionId, boolean success, String reason, String e
             elements.add(new OfPosition(elements.size(), i, "position", true));
         }
         return new StepResponse(outcome.id(), true, null, null, elements, null, pop);
+    }
+
+    /** The same, and warns the caller of pushes that were left out. */
+    static StepResponse told(Step step, Outcome outcome, PopResponse pop) {
+        StepResponse response = committed(step, outcome, pop);
+        for (Element result : response.results()) {
+            if (result instanceof OfPush push && push.duplicate() != null) {
+                MemberHeader.warnOfDuplicate(((Push) step.operations().get(push.index())).headers());
+            }
+        }
+        return response;
     }
 
     private static Element ofAck(int index, Acked ack) {

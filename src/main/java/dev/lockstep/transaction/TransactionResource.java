@@ -3,10 +3,6 @@ package dev.lockstep.transaction;
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import dev.lockstep.ack.AckParser;
 import dev.lockstep.claim.Delivery;
-import dev.lockstep.kv.KvLimits;
-import dev.lockstep.message.MemberHeader;
-import dev.lockstep.message.PartitionRights;
-import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.connection.ClientConnection;
 import dev.lockstep.platform.contention.LockWait;
 import dev.lockstep.platform.database.DatabaseFailure;
@@ -19,16 +15,12 @@ import dev.lockstep.platform.idempotency.RepeatedCallException;
 import dev.lockstep.platform.input.Warnings;
 import dev.lockstep.platform.json.JsonBody;
 import dev.lockstep.platform.json.JsonValue;
-import dev.lockstep.platform.maintenance.Switches;
 import dev.lockstep.platform.rest.ErrorResponse;
 import dev.lockstep.platform.security.AccessLevel;
-import dev.lockstep.platform.security.CallRights;
-import dev.lockstep.platform.security.CurrentCaller;
 import dev.lockstep.platform.security.CurrentRequest;
 import dev.lockstep.platform.security.QueueFrom;
 import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
-import dev.lockstep.platform.security.Right;
 import dev.lockstep.platform.trace.MessagingCall;
 import dev.lockstep.platform.trace.SpanLinks;
 import dev.lockstep.platform.trace.TraceContext;
@@ -38,10 +30,8 @@ import dev.lockstep.pop.StepPop;
 import dev.lockstep.pop.UndeliverablePops;
 import dev.lockstep.pop.UndeliverablePops.WithMessages;
 import dev.lockstep.step.Ack;
-import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepRefusedException;
-import dev.lockstep.timer.AfterWarnings;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.POST;
@@ -63,19 +53,11 @@ public class TransactionResource {
     @Inject
     private StepBatches steps;
     @Inject
-    private CurrentCaller caller;
-    @Inject
-    private Settings settings;
-    @Inject
-    private Switches switches;
+    private StepReader reader;
     @Inject
     private Pops pops;
     @Inject
     private IdempotentCalls calls;
-    @Inject
-    private AfterWarnings afterWarnings;
-    @Inject
-    private PartitionRights partitionRights;
     @Context
     private HttpHeaders headers;
 
@@ -101,16 +83,10 @@ public class TransactionResource {
         Step step = null;
         try {
             IdempotencyKey key = calls.key(body, Response.Status.OK.getStatusCode());
-            JsonValue root = StepParser.body(body);
-            Step parsed = StepParser.parse(root, KvLimits.ofStep(settings));
-            step = parsed;
-            SpanLinks.ofThisCall().describe(() -> MessagingCall.of(parsed));
-            JsonValue asked = root.fieldOrNull("pop");
-            StepPop pop = asked == null ? null : StepPop.parse(asked, settings);
-            StepCall call = permitted(StepCall.of(caller.get(), step, TraceContext.of(headers).orElse(null)).with(key), pop);
-            calls.check(key, () -> StepParser.requireNotPaused(parsed, switches));
-            afterWarnings.add(caller.get().tenant(), parsed);
-            return pop == null ? ok(committed(step, steps.commit(call), null)) : commitAndPop(call, pop);
+            StepCall call = reader.read(StepParser.body(body), key, TraceContext.of(headers).orElse(null));
+            step = call.step();
+            SpanLinks.ofThisCall().describe(() -> MessagingCall.of(call.step()));
+            return call.pop() == null ? ok(StepResponse.told(step, steps.commit(call), null)) : commitAndPop(call, call.pop());
         } catch (LimitRefusal e) {
             return ErrorResponse.of(e.code(), e.getMessage());
         } catch (Refusal e) {
@@ -130,20 +106,6 @@ public class TransactionResource {
         }
     }
 
-    /** Requires the right for each part of the step, and for its pop unless that is null. */
-    private StepCall permitted(StepCall call, StepPop pop) {
-        CallRights rights = caller.rights();
-        if (!rights.isRestricted()) {
-            return call;
-        }
-        rights.requireParts(call.step());
-        if (pop != null) {
-            rights.require(Right.CONSUME, pop.target().queue());
-        }
-        partitionRights.requireForAcks(call.acks());
-        return call.with(rights);
-    }
-
     private static void warnOfAckWithoutGroup(Step step, byte[] body, StepRefusedException refused) {
         if (step != null && refused.code().equals(ErrorCode.REJECTED_ACK.wireName())
             && step.operations().stream().anyMatch(part -> part instanceof Ack ack && ack.consumerGroup().equals(Ack.QUEUE_MODE))
@@ -161,7 +123,7 @@ public class TransactionResource {
     private Response commitAndPop(StepCall call, StepPop asked) {
         try {
             // the preparation of the pop may wait for a lock too
-            return ok(LockWait.inLine(call.with(asked).footprint(), () -> commitWith(asked, call)));
+            return ok(LockWait.inLine(call.footprint(), () -> commitWith(asked, call)));
         } catch (RepeatedCallException e) {
             // what the first call popped may have been released since
             PopResponse next = commitWith(asked, StepCall.of(call.caller(), new Step(), null)).pop();
@@ -178,17 +140,7 @@ public class TransactionResource {
             pops.learn(pop, outcome == null ? null : outcome.next());
         }
         Delivery delivery = pops.received(pop.request(), outcome.next(), ClientConnection.of(CurrentRequest.http()));
-        return committed(call.step(), outcome, PopResponse.of(pop.target(), pop.request(), delivery, pops));
-    }
-
-    private static StepResponse committed(Step step, Outcome outcome, PopResponse pop) {
-        StepResponse response = StepResponse.committed(step, outcome, pop);
-        for (StepResponse.Element result : response.results()) {
-            if (result instanceof StepResponse.OfPush push && push.duplicate() != null) {
-                MemberHeader.warnOfDuplicate(((Push) step.operations().get(push.index())).headers());
-            }
-        }
-        return response;
+        return StepResponse.told(call.step(), outcome, PopResponse.of(pop.target(), pop.request(), delivery, pops));
     }
 
     private static Response ok(StepResponse response) {

@@ -1,5 +1,6 @@
 package dev.lockstep.client;
 
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.lockstep.jms.LockstepConnectionFactory;
@@ -53,6 +54,7 @@ public final class Gateway implements AutoCloseable {
     private volatile UnaryOperator<String> paths;
     private volatile Mode mode = Mode.FORWARD;
     private volatile Predicate<String> isRefused = body -> false;
+    private volatile BiConsumer<Headers, String> watcher = (_, _) -> { };
     private volatile int statusOfRefusal;
     private volatile Predicate<String> holds = answer -> false;
     private volatile boolean hasHeld;
@@ -123,6 +125,7 @@ public final class Gateway implements AutoCloseable {
         byte[] body = exchange.getRequestBody().readAllBytes();
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(SERVER + paths.apply(target)))
             .method(exchange.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(body));
+        watcher.accept(exchange.getRequestHeaders(), new String(body, StandardCharsets.UTF_8));
         if (isRefused.test(new String(body, StandardCharsets.UTF_8))) {
             return new Answer(false, statusOfRefusal, "");
         }
@@ -146,6 +149,11 @@ public final class Gateway implements AutoCloseable {
     public synchronized void set(Mode next) {
         mode = next;
         notifyAll();
+    }
+
+    /** Shows the headers and the body of each call that it is about to forward. */
+    void watch(BiConsumer<Headers, String> each) {
+        watcher = each;
     }
 
     /** Answers 403 to the calls whose body matches. */

@@ -30,7 +30,7 @@ final class HeldAcks implements SharedCalls.Pace {
     }
 
     @Override
-    public boolean isFull(SharedCalls.Call call) {
+    public boolean isFull(SharedCalls.Call<?> call) {
         if (isReleased) {
             return usual.isFull(call);
         }
@@ -41,12 +41,12 @@ final class HeldAcks implements SharedCalls.Pace {
     }
 
     @Override
-    public long waitOf(SharedCalls.Call call, int callsUnderWay, int membersUnderWay, long sinceLastStart) {
+    public long waitOf(SharedCalls.Call<?> call, int callsUnderWay, int membersUnderWay, long sinceLastStart) {
         return isReleased ? usual.waitOf(call, callsUnderWay, membersUnderWay, sinceLastStart) : TimeUnit.SECONDS.toNanos(1);
     }
 
     @Override
-    public void noteEnd(SharedCalls.Call call, long took) {
+    public void noteEnd(SharedCalls.Call<?> call, long took) {
         usual.noteEnd(call, took);
     }
 }

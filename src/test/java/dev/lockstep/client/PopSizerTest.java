@@ -41,6 +41,17 @@ class PopSizerTest {
     }
 
     @Test
+    void aStepPopsAListForEachSlotThatItFrees() {
+        PopSizer sizer = new PopSizer(FOUR.messagesPerTransaction(10), false, policy);
+        sizer.notePop(ORDERED, BackgroundAcks.NONE, 10, 1);
+        assertEquals(Optional.of(new Sizes(20, 2, 10)), sizer.forSlots(2));
+        assertEquals(11, sizer.slotsFor(11));
+
+        sizer.notePop(WORK_QUEUE, BackgroundAcks.NONE, 10, 1);
+        assertEquals(2, sizer.slotsFor(11));
+    }
+
+    @Test
     void leasesAheadWhatItHasDoneInTheLast50MillisOnceHalfOfThatIsLeft() {
         PopSizer sizer = busy(FOUR, WORK_QUEUE);
         assertEquals(Optional.empty(), sizer.next(0, 21));

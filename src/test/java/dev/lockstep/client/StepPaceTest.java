@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StepPaceTest {
     private static final long MILLI = 1_000_000;
 
-    private final StepPace pace = new StepPace(32, () -> 0);
+    private final StepPace pace = new StepPace(() -> 32, () -> 0);
 
     private void note(int steps, long millis) {
         IntStream.range(0, steps).forEach(step -> pace.noteCall(millis * MILLI, false));
@@ -22,8 +22,8 @@ class StepPaceTest {
     @ParameterizedTest
     @CsvSource({"1, 1", "2, 1", "3, 2", "32, 16", "1000, 40"})
     void halfOfTheSlotsFillAStep(int slots, int acks) {
-        assertFalse(new StepPace(slots, () -> 0).isFull(acks - 1, 0));
-        assertTrue(new StepPace(slots, () -> 0).isFull(acks, 0));
+        assertFalse(new StepPace(() -> slots, () -> 0).isFull(acks - 1, 0));
+        assertTrue(new StepPace(() -> slots, () -> 0).isFull(acks, 0));
     }
 
     @Test
@@ -62,7 +62,7 @@ class StepPaceTest {
     @ParameterizedTest
     @CsvSource({"16, 3, 0, true", "40, 3, 0, true", "41, 3, 0, false", "16, 3, 2, false", "16, 25, 0, false"})
     void allSlotsShareAStepIfJobsAreShortAndTheServerIsNear(int slots, long stepMillis, long jobMillis, boolean isWhole) {
-        StepPace own = new StepPace(slots, () -> 0);
+        StepPace own = new StepPace(() -> slots, () -> 0);
         own.noteCall(stepMillis * MILLI, false);
         IntStream.range(0, 199).forEach(job -> own.noteJob(jobMillis * MILLI));
         own.noteJob(200 * MILLI);

@@ -35,6 +35,7 @@ final class ClientDriver implements RemoteDriver, AutoCloseable {
         Variant runs = regular.with(Trait.PREFETCH, Trait.ORDERED, Trait.MESSAGES_PER_ACK);
         all.addAll(List.of(runs, runs.with(Trait.TIMEOUT)));
         all.addAll(Variant.onBothQueues(regular.with(Trait.PREFETCH), regular.with(Trait.PREFETCH, Trait.TIMEOUT)));
+        all.addAll(Variant.onBothQueues(regular.with(Trait.LISTS), regular.with(Trait.LISTS, Trait.TIMEOUT)));
         return all;
     }
 
@@ -46,6 +47,14 @@ final class ClientDriver implements RemoteDriver, AutoCloseable {
     @Override
     public AutoCloseable start(Variant variant, Settings settings, LockstepClient through) {
         LockstepClient chosen = variant.has(Trait.TIMEOUT) ? through.handlerTimeout(TIMEOUT) : through;
+        if (variant.has(Trait.LISTS) && !variant.has(Trait.TRANSACTIONAL)) {
+            return chosen.consumeLists(settings.subscription(variant), (messages, delivery) -> {
+                StepListCall call = new StepListCall(pool, new Call(pool, client.queues(), delivery), delivery);
+                Job.runAll(messages.stream().map(one -> one.as(String.class)).toList(), call);
+                call.writeRows();
+                return null;
+            });
+        }
         if (variant.has(Trait.LISTS)) {
             return chosen.consumeLists(settings.subscription(variant), pool, (messages, transaction) ->
                 Job.runAll(messages.stream().map(one -> one.as(String.class)).toList(), new Call(pool, client.queues(), transaction)));

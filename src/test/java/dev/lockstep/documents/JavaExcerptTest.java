@@ -45,7 +45,7 @@ class JavaExcerptTest {
                 "src/test/java/dev/lockstep/client/OrdersExample.java", "src/test/java/dev/lockstep/spring/SpringExamplesIT.java",
                 "src/test/java/dev/lockstep/spring/SpringChangedPayloadsIT.java",
                 "src/test/java/dev/lockstep/spring/SpringHibernateIT.java", "src/test/java/dev/lockstep/spring/SpringStoppingIT.java",
-                "src/test/java/dev/lockstep/spring/SpringModulithIT.java")
+                "src/test/java/dev/lockstep/spring/SpringModulithIT.java", "src/test/java/dev/lockstep/client/StepListsIT.java")
             .flatMap(JavaExcerptTest::files).map(JavaExcerptTest::read).collect(Collectors.joining());
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.internal.SmallSteps;
 import dev.lockstep.platform.batch.Batches;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.step.Ack;
@@ -56,13 +57,13 @@ class StepCallTest {
 
     @Test
     void aBatchTakesStepsUpToTheLimitOfParts() {
-        assertTrue(callOf(StepCall.MAX_BATCHED_PARTS).fitsBatch());
-        assertFalse(callOf(StepCall.MAX_BATCHED_PARTS + 1).fitsBatch());
+        assertTrue(callOf(SmallSteps.MAX_PARTS).fitsBatch());
+        assertFalse(callOf(SmallSteps.MAX_PARTS + 1).fitsBatch());
     }
 
     @Test
     void aBatchTakesStepsUpToTheLimitOfCharacters() {
-        String value = "v".repeat(StepCall.MAX_BATCHED_CHARACTERS / 2 - 2);
+        String value = "v".repeat(SmallSteps.MAX_CHARACTERS / 2 - 2);
         assertTrue(callOf(new Step().push("q", value).put("n", "k", value, Expiry.NEVER)).fitsBatch());
         assertFalse(callOf(new Step().push("q", value).put("n", "k", value + "v", Expiry.NEVER)).fitsBatch());
         assertFalse(callOf(new Step().push("q", value + value).timer(Timer.schedule("q", "k", Duration.ZERO, "t", "payload"))).fitsBatch());

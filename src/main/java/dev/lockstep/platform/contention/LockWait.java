@@ -4,6 +4,7 @@ import dev.lockstep.platform.database.DatabaseException;
 import dev.lockstep.platform.database.DatabaseFailure;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -84,6 +85,13 @@ public final class LockWait {
         LockWait call = CURRENT.get();
         return call == null || !call.isInLine || call.place == null || call.place.footprint.partitions().isEmpty() ? BatchTurn.ANY
             : new BatchTurn(call.queue, call.takeTurnInOrder(batches));
+    }
+
+    /** Takes a turn for one of several writes of a request that is about to join a batch. Empty if it would have to wait for that. */
+    public static Optional<WriteTurn> enterUnlessBehind(Footprint footprint) {
+        LockWait call = CURRENT.get();
+        return call == null ? Optional.of(WriteTurn.ANY)
+            : call.queue.enterUnlessBehind(footprint).map(place -> new WriteTurn(call.queue, place));
     }
 
     /** Says that the request has made its change. What it writes from now on waits in no line. */

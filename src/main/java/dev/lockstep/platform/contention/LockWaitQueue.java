@@ -85,6 +85,17 @@ final class LockWaitQueue {
         return place;
     }
 
+    /** The same for a call that joins a batch at once, or else gives up. No later call passes it in a batch. */
+    synchronized Optional<Place> enterUnlessBehind(Footprint footprint) {
+        Place place = enter(footprint);
+        if (lines.ahead(place).isPresent() || order.hasOlder(place)) {
+            lines.remove(place, false, now());
+            return Optional.empty();
+        }
+        place.stage = Stage.BATCHED;
+        return Optional.of(place);
+    }
+
     /**
      * Whether the call follows no other. Behind calls that are running it waits briefly in its thread, which costs less than to be queued.
      * Behind a queued call it does not, because that one may need the thread.

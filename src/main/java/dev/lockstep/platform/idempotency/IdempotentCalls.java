@@ -53,6 +53,15 @@ public class IdempotentCalls {
     }
 
     /**
+     * The key that a POST of this body to another address would have, for a request that does the work of that POST.
+     *
+     * @throws Refusal bad_request if the key is invalid
+     */
+    public IdempotencyKey keyOfPost(String sent, String uri, byte[] body) {
+        return IdempotencyKey.ofPost(sent, caller.get(), uri, body);
+    }
+
+    /**
      * Calls a service in a transaction of its own, and repeats it after a deadlock. Must not be called inside a transaction.
      *
      * @param key null if the call has none

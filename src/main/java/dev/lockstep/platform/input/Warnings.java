@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -90,7 +91,7 @@ public final class Warnings {
         Warnings warnings = begin(null, Map.of());
         try {
             parser.run();
-            return List.copyOf(warnings.sentences);
+            return Stream.concat(warnings.sentences.stream(), warnings.ofResults.values().stream()).toList();
         } finally {
             end();
             if (outer != null) {

@@ -27,7 +27,7 @@ interface RightsOnAllRoutes {
         + "|analytics/(dlq-signatures|partition-liveness|queue-lag|queue-ops|retention|worker-metrics|workload)"
         + "|bundles/.*|dlq.*|messages.*|timers.*|kv/.*"
         + "|schedules/.+|traces/\\{partitionId}.*)|POST /api/v1/(fetch.*|partitions/changed|resources/kv/list|consumer-groups/positions)";
-    String OPERATES = "POST /api/v1/(transaction|configure|kv|traces|pauses|dlq/.*replay|consumer-groups/.*/seek|resources/partitions/.*)"
+    String OPERATES = "POST /api/v1/(transaction.*|configure|kv|traces|pauses|dlq/.*replay|consumer-groups/.*/seek|resources/partitions/.*)"
         + "|POST /api/v1/pull/open|(POST|PUT|DELETE) /api/v1/(kv|timers|schedules|messages|pauses|resources/queues/[^/]+/delayed)/.+"
         + "|DELETE /api/v1/resources/queues/[^/]+/jobs/.+";
     String ADMINISTERS = "DELETE /api/v1/(dlq|archive|resources/queues/\\{queue}(/messages)?|consumer-groups/.*/queues/.*)"

@@ -111,7 +111,7 @@ class RouteLevelsTest {
         rows.put("GET /api/v1/me|POST /api/v1/intake/hint", AccessLevel.ANY_ROLE);
         rows.put("GET /api/v1/(attention|bundles|kv|timers|resources|messages|consumer-groups|dlq|traces|status|analytics)(/.*)?", AccessLevel.READ_ONLY);
         rows.put("GET /api/v1/(archive|pauses|schedules|steps|audit|search|workers)(/.*)?", AccessLevel.READ_ONLY);
-        rows.put("POST /api/v1/(ack(/batch)?|lease/\\{\\w+}/extend|transaction|configure|kv|traces|locks)", AccessLevel.READ_WRITE);
+        rows.put("POST /api/v1/(ack(/batch)?|lease/\\{\\w+}/extend|transaction(/batch)?|configure|kv|traces|locks)", AccessLevel.READ_WRITE);
         rows.put("POST /api/v1/lease/heartbeat", AccessLevel.READ_WRITE);
         rows.put("POST /api/v1/consumer-groups/.*/(seek|subscription)", AccessLevel.READ_WRITE);
         rows.put("(PUT|DELETE) /api/v1/kv/.*", AccessLevel.READ_WRITE);

@@ -1,0 +1,30 @@
+package dev.lockstep.transaction;
+
+import dev.lockstep.pop.UndeliverablePops.WithMessages;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** The response about several steps, in their order. */
+@NullMarked
+record StepBatchResponse(List<Entry> steps) implements WithMessages {
+    static final Entry SEND_ALONE = new SendAlone(true);
+
+    /** What has become of one step. */
+    sealed interface Entry permits StepResponse, SendAlone {
+    }
+
+    /** This request has not applied the step. A request of its own will, or will tell why not. */
+    record SendAlone(boolean sendAlone) implements Entry {
+    }
+
+    /** The steps that were committed or refused. */
+    Stream<StepResponse> decided() {
+        return steps.stream().filter(StepResponse.class::isInstance).map(StepResponse.class::cast);
+    }
+
+    @Override
+    public Runnable release() {
+        return () -> decided().forEach(step -> step.release().run());
+    }
+}
