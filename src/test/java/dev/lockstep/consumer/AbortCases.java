@@ -17,7 +17,7 @@ public interface AbortCases extends Cases {
             run.awaitSettled().assertDead(Map.of());
 
             assertEquals(locksItsJob(run) ? Cancellation.RUNNING : Cancellation.CANCELLED, outcome);
-            boolean rollsBack = run.has(Trait.TRANSACTIONAL) && outcome == Cancellation.CANCELLED;
+            boolean rollsBack = (run.has(Trait.TRANSACTIONAL) || run.has(Trait.LISTS)) && outcome == Cancellation.CANCELLED;
             assertEquals(rollsBack ? List.of(1, 2) : List.of(0, 1, 2), run.committedJobs().stream().sorted().toList());
             assertEquals(List.of("0@1"), run.calls().stream().filter(call -> call.startsWith("0@")).toList());
         });

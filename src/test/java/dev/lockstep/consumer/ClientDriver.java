@@ -9,11 +9,13 @@ import dev.lockstep.consumer.job.Job;
 import dev.lockstep.consumer.job.JobContext;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.queues.Queues;
+import dev.lockstep.step.Step;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import javax.sql.DataSource;
 
@@ -47,12 +49,12 @@ final class ClientDriver implements RemoteDriver, AutoCloseable {
     @Override
     public AutoCloseable start(Variant variant, Settings settings, LockstepClient through) {
         LockstepClient chosen = variant.has(Trait.TIMEOUT) ? through.handlerTimeout(TIMEOUT) : through;
-        if (variant.has(Trait.LISTS) && !variant.has(Trait.TRANSACTIONAL)) {
+        if (variant.returnsStepForList()) {
             return chosen.consumeLists(settings.subscription(variant), (messages, delivery) -> {
-                StepListCall call = new StepListCall(pool, new Call(pool, client.queues(), delivery), delivery);
-                Job.runAll(messages.stream().map(one -> one.as(String.class)).toList(), call);
-                call.writeRows();
-                return null;
+                Step step = new Step();
+                Job.runAll(messages.stream().map(one -> one.as(String.class)).toList(),
+                    new Call(pool, client.queues(), delivery, Optional.of(step)));
+                return step;
             });
         }
         if (variant.has(Trait.LISTS)) {
@@ -91,7 +93,11 @@ final class ClientDriver implements RemoteDriver, AutoCloseable {
         pool.close();
     }
 
-    private record Call(DataSource pool, Queues queues, Record context) implements JobContext {
+    private record Call(DataSource pool, Queues queues, Record context, Optional<Step> step) implements JobContext {
+        Call(DataSource pool, Queues queues, Record context) {
+            this(pool, queues, context, Optional.empty());
+        }
+
         @Override
         public boolean isStopRequested() {
             return context instanceof Delivery delivery ? delivery.isStopRequested() : ((Transaction) context).isStopRequested();

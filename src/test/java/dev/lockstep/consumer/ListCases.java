@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A method that takes a list gets one transaction for it. */
+/** A method that takes a list gets one transaction, or one step, for it. */
 public interface ListCases extends Cases {
     private Variants lists() {
         return variants().with(Trait.LISTS);
@@ -22,7 +22,7 @@ public interface ListCases extends Cases {
             run.startWithLists().push(60, job -> "ok").assertCommitted(firstAttempts(60));
             assertEquals(60, run.calls().size());
             assertTrue(run.largestTransaction() <= Driver.MESSAGES_PER_TRANSACTION);
-            String transactions = "select count(distinct writer) from public.consumer_row where run = ? and job >= 0";
+            String transactions = "select count(distinct writer) from " + run.rows() + " where run = ? and job >= 0";
             assertTrue(run.database.number(transactions, run.id) < 30);
         });
     }
@@ -42,7 +42,7 @@ public interface ListCases extends Cases {
 
     @Test
     default void aListThatFailsAtItsCommitCountsAgainstNoMessage() {
-        lists().with(Trait.ORDERED).each(run -> {
+        lists().with(Trait.TRANSACTIONAL, Trait.ORDERED).each(run -> {
             String insert = "sql:insert into public.consumer_seat values ('" + run.id + "')";
             run.retryLimit(0).startWithLists().push(insert, insert, "ok").assertCommitted("0@1", "2@1");
             run.assertDead(Map.of(1, "consumer_seat"));
@@ -77,12 +77,12 @@ public interface ListCases extends Cases {
 
     @Test
     default void aListWhoseCommitFailsAfterItsLeaseComesToAnEnd() {
-        EndingCases.assertLateFailureEnds(lists(), 2);
+        EndingCases.assertLateFailureEnds(lists().with(Trait.TRANSACTIONAL), 2);
     }
 
     @Test
     @Tag("release")
     default void aJobWhoseCommitFailsLateInItsListAndAloneComesToAnEnd() {
-        EndingCases.assertLateFailureEnds(lists(), 1);
+        EndingCases.assertLateFailureEnds(lists().with(Trait.TRANSACTIONAL), 1);
     }
 }

@@ -28,7 +28,8 @@ public interface OrderCases extends Cases {
     default void aCrashLeavesNoOrderEmpty() {
         int rounds = 3;
         int jobs = 30;
-        variants().where(variant -> !variant.has(Trait.TRANSACTIONAL) && !variant.has(Trait.MESSAGES_PER_ACK)).each(run -> {
+        List<Trait> ackSeveral = List.of(Trait.MESSAGES_PER_ACK, Trait.LISTS);
+        variants().where(variant -> !variant.has(Trait.TRANSACTIONAL) && ackSeveral.stream().noneMatch(variant::has)).each(run -> {
             String crash = "; once:sql:update lockstep.cursor set lease_until = clock_timestamp() where lease_until is not null"
                 + " and partition_id in (select p.id from lockstep.partition p join lockstep.queue q on q.id = p.queue_id"
                 + " where q.name = '" + run.queue + "'); clock";

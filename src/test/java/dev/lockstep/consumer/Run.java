@@ -225,9 +225,17 @@ public final class Run implements AutoCloseable {
 
     /** The committed calls as {@code job@attempt}, in the order in which they wrote. */
     List<String> committed() {
-        return database.texts("""
-            select job || '@' || attempt from public.consumer_row where run = ? and job >= 0
-            order by min(place) over (partition by writer), creation, place""", id);
+        return database.texts("select job || '@' || attempt from " + rows()
+            + " where run = ? and job >= 0 order by min(place) over (partition by writer), creation, place", id);
+    }
+
+    /** The table of the committed jobs. */
+    String rows() {
+        return !variant.returnsStepForList() ? "public.consumer_row" : """
+            (select '%1$s'::text as run, (m.payload::json ->> 0)::int as job, (m.payload::json ->> 1)::int as attempt,
+                m.payload::json ->> 2 as writer, m.message_offset as place, 0 as creation
+             from lockstep.message m join lockstep.partition p on p.id = m.partition_id join lockstep.queue q on q.id = p.queue_id
+             where q.name = '%1$s-rows' offset 0) r""".formatted(id);
     }
 
     List<Integer> committedJobs() {
@@ -246,7 +254,7 @@ public final class Run implements AutoCloseable {
 
     /** The most messages that were committed together. */
     long largestTransaction() {
-        return database.number("select coalesce(max(n), 0) from (select count(*) n from public.consumer_row where run = ?"
+        return database.number("select coalesce(max(n), 0) from (select count(*) n from " + rows() + " where run = ?"
             + " group by writer) t", id);
     }
 

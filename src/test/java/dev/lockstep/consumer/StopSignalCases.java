@@ -25,7 +25,7 @@ public interface StopSignalCases extends Cases {
     @Test
     default void anOperatorWhoTakesOneMessageStopsOnlyItsJob() {
         variants().with(Trait.STOP_SIGNAL).where(variant -> !variant.has(Trait.TRANSACTIONAL) && !variant.has(Trait.MAX_IN_FLIGHT))
-            .each(run -> {
+            .where(variant -> variant.has(Trait.ORDERED) || !variant.has(Trait.LISTS)).each(run -> {
                 run.concurrency(4).partitions(4).leaseSeconds(12).push(4, job -> "untilStopped | ok").start();
                 await().until(() -> run.notes("gate").size() == 4);
                 run.control("release", 1);

@@ -27,6 +27,11 @@ public record Variant(Set<Trait> traits) {
         return traits.contains(trait);
     }
 
+    /** Then the rows of its jobs are pushes of that step. */
+    public boolean returnsStepForList() {
+        return has(Trait.LISTS) && !has(Trait.TRANSACTIONAL);
+    }
+
     public int messagesPerTransaction() {
         return has(Trait.UNUSED_LIST_OPTION) ? Driver.MESSAGES_PER_TRANSACTION : largestList();
     }

@@ -339,7 +339,8 @@ class UnsetFieldsIT {
         String json = response.header("Content-Type").contains("application/json") ? response.text()
             : Json.write(response.text().lines().map(Json::read).toList());
         boolean isRolledBack = !json.isEmpty() && Json.read(json).has("reason") && !Json.read(json).path("success").asBoolean(true);
-        return new Answer(response.status() >= 400 || isRolledBack, Integer.toString(response.status()), json);
+        boolean isHandedBack = response.text().startsWith("{\"steps\":[{\"sendAlone\"");
+        return new Answer(response.status() >= 400 || isRolledBack || isHandedBack, Integer.toString(response.status()), json);
     }
 
     // -- SQL: a call is an object of arguments --

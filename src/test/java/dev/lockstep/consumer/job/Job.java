@@ -214,6 +214,9 @@ public record Job(String run, int number, JobContext context) {
     private void writeRow() throws SQLException {
         if (context.entities().isPresent()) {
             context.entities().get().persist(new JobRow(run, number, context.attempt()));
+        } else if (context.step().isPresent()) {
+            Step step = context.step().get();
+            step.push(run + "-rows", List.of(number, context.attempt(), System.identityHashCode(step)));
         } else {
             context.withConnection(insertion());
         }

@@ -1,6 +1,7 @@
 package dev.lockstep.consumer.job;
 
 import dev.lockstep.queues.Queues;
+import dev.lockstep.step.Step;
 import jakarta.persistence.EntityManager;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -39,6 +40,11 @@ public interface JobContext {
 
     /** Empty in a variant with JDBC. */
     default Optional<EntityManager> entities() {
+        return Optional.empty();
+    }
+
+    /** The step that the call returns, if its jobs' rows are to be part of one. */
+    default Optional<Step> step() {
         return Optional.empty();
     }
 
