@@ -341,6 +341,16 @@
         <dependency><groupId>org.apache.artemis</groupId><artifactId>artemis-jakarta-server</artifactId><version>${version.artemis}</version><scope>test</scope></dependency>
         <dependency><groupId>org.jboss.narayana.jta</groupId><artifactId>narayana-jta</artifactId><version>7.3.4.Final</version><scope>test</scope></dependency>
         <dependency><groupId>org.jboss</groupId><artifactId>jboss-transaction-spi</artifactId><version>8.0.0.Final</version><scope>test</scope></dependency>
+        <!-- the peer of steps, with its clients. Its logging libraries would replace those of the other scenarios -->
+        <dependency>
+          <groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>4.4.0</version><scope>test</scope>
+          <exclusions>
+            <exclusion><groupId>org.slf4j</groupId><artifactId>*</artifactId></exclusion>
+            <exclusion><groupId>org.apache.logging.log4j</groupId><artifactId>*</artifactId></exclusion>
+          </exclusions>
+        </dependency>
+        <!-- The broker needs the API of Log4j. Spring then uses it too, and this keeps its output in java.util.logging -->
+        <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-to-jul</artifactId><version>2.26.1</version><scope>test</scope></dependency>
       </dependencies>
       <build>
         <plugins>

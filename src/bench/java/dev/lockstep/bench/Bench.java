@@ -67,6 +67,11 @@ record Bench(BenchOptions options, int httpPort, TestDatabase postgres, long ser
         return bench;
     }
 
+    /** For the turns of a peer, whose process then counts as the server in the usage and in the warm-up. */
+    Bench withServer(long pid) {
+        return new Bench(options, httpPort, postgres, pid, postmasterPid);
+    }
+
     /** Opens a connection to the product. */
     HttpConnection http() {
         try {

@@ -38,6 +38,8 @@ class Benchmark {
                     ServerProcess baseline = checkout.isEmpty() ? null
                         : Bench.withHandlers(options, Path.of(checkout, "target"), "bench-baseline").start()) {
                 measure(head, byUnused.get(false), Bench.of(options, server), baseline == null ? null : Bench.of(options, baseline));
+            } finally {
+                SharedKafka.stop();
             }
         }
         System.out.println(head + System.lineSeparator() + Report.table(results));
@@ -49,6 +51,9 @@ class Benchmark {
         boolean isFilled = false;
         for (Scenario scenario : scenarios) {
             long start = System.nanoTime();
+            if (scenario.needs() != Needs.SERVER_AND_KAFKA) {
+                SharedKafka.stop();
+            }
             if (scenario.needs() == Needs.FILLED_SERVER && !isFilled) {
                 for (Bench build : baseline == null ? List.of(bench) : List.of(bench, baseline)) {
                     build.makeLimit();

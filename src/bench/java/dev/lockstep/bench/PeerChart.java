@@ -12,18 +12,20 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class PeerChart {
-    private static final List<String> PEERS = List.of(JobScenario.ARTEMIS, JobScenario.SCHEDULER, PlainScenario.ARTEMIS,
+    private static final List<String> PEERS = List.of(StepScenario.KAFKA, JobScenario.ARTEMIS, JobScenario.SCHEDULER, PlainScenario.ARTEMIS,
         PlainScenario.ARTEMIS_100);
-    private static final Map<String, String> LABELS = Map.of(
-        "jobs-ordered", "Handler, 100 ordered partitions",
-        "jobs-1", "Handler, work queue",
-        "jobs-16", "Handler, lists of 16",
-        "jobs-spring", "Spring listener",
-        "jobs-spring-16", "Spring listener, lists of 16",
-        "jobs-spring-jms", "Spring @JmsListener",
-        "plain-client", "Plain, work queue",
-        "plain-partition", "Plain, one partition",
-        "plain-partition-100", "Plain, one partition, 100 per ack");
+    private static final Map<String, String> LABELS = Map.ofEntries(
+        Map.entry("step-1", "Step, one message"),
+        Map.entry("step-10", "Step, lists of ten"),
+        Map.entry("jobs-ordered", "Handler, 100 ordered partitions"),
+        Map.entry("jobs-1", "Handler, work queue"),
+        Map.entry("jobs-16", "Handler, lists of 16"),
+        Map.entry("jobs-spring", "Spring listener"),
+        Map.entry("jobs-spring-16", "Spring listener, lists of 16"),
+        Map.entry("jobs-spring-jms", "Spring @JmsListener"),
+        Map.entry("plain-client", "Plain, work queue"),
+        Map.entry("plain-partition", "Plain, one partition"),
+        Map.entry("plain-partition-100", "Plain, one partition, 100 per ack"));
     private static final int FIRST_ROW = 92;
     private static final int ROW_HEIGHT = 28;
     private static final int BAR_START = 280;
@@ -41,7 +43,7 @@ final class PeerChart {
         </style>
         <rect class="background" width="800" height="%1$d" rx="8"/>
         <text x="20" y="32" font-size="17" font-weight="bold">Job throughput of Lockstep relative to its peers</text>
-        <text x="20" y="54">Plain jobs are only acknowledged. The others also insert a row and send a message.</text>
+        <text x="20" y="54">Plain jobs are only acknowledged. A step also sends a message, and the others insert a row too.</text>
         %2$s</svg>
         """;
     private static final String HEADING = """

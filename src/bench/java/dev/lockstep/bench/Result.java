@@ -28,7 +28,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
  * @param limitClientCpuS CPU seconds of the load generator in them; the peers of handlers run in that process
  * @param walBytes bytes of write-ahead log for each operation
  * @param limitWalBytes the same for the limit
- * @param limitServerCpuS CPU seconds of the server in the limit's slices; with a baseline, of that server
+ * @param limitServerCpuS CPU seconds of the server in the limit's slices; with a baseline or Kafka, of that server
  * @param compilerShare the JIT compilers' share of the CPU in the product's slices, from 0 to 1
  * @param limitCompilerShare the same in the limit's slices
  * @param note figures that have no column, in words; empty for most scenarios

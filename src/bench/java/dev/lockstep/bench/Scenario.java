@@ -8,6 +8,8 @@ interface Scenario {
         UNUSED_SERVER,
         /** The server that all other scenarios share. It has the handlers of jobs. */
         SERVER,
+        /** That server, and a broker of Kafka, which stops before the next scenario that does not need it. */
+        SERVER_AND_KAFKA,
         /** That server with the queue that scenarios read, and the schema of the limit. */
         FILLED_SERVER
     }

@@ -19,7 +19,8 @@ final class Scenarios {
         all.add(new MessageBytesScenario("message-bytes"));
         all.addAll(JobScenario.ofHandlers());
         all.addAll(PlainScenario.all());
-        // after the plain jobs, because a push in SQL makes the server poll more often
+        all.addAll(StepScenario.all());
+        // after the plain jobs and the steps, because a push in SQL makes the server poll more often
         all.addAll(JobScenario.ofSpring());
         all.add(new BadDayScenario("storm"));
         all.add(new ClosedLoop("step-ack-push", CONNECTIONS, new StepComparison("step-ack-push", false, 2)));

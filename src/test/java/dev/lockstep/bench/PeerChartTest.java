@@ -2,6 +2,7 @@ package dev.lockstep.bench;
 
 import static dev.lockstep.bench.JobScenario.ARTEMIS;
 import static dev.lockstep.bench.JobScenario.SCHEDULER;
+import static dev.lockstep.bench.StepScenario.KAFKA;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -43,6 +44,15 @@ class PeerChartTest {
         assertEquals(List.of("140", "70", "280"), select("//*[@class='bar']/@width"));
         assertEquals(List.of("420", "420", "420"), select("//@x1"));
         assertEquals(List.of("Handler, work queue", "0.50", "1,000", "2,000"), select("//*[@width='70']/../*[text()]"));
+    }
+
+    @Test
+    void beginsWithTheStepsThatDoTheSameAsKafka() throws Exception {
+        Report.write(folder, "", List.of(result("jobs-1", SCHEDULER, 1, 1), result("step-1", KAFKA, 3, 2), result("step-10", KAFKA, 1, 1),
+            result("step-keys", KAFKA, 1, 1)));
+
+        assertEquals(List.of("Compared with Kafka's transactions", "Step, one message", "Step, lists of ten", "Compared with db-scheduler",
+            "Handler, work queue"), select("//*[@text-anchor='start']"));
     }
 
     @Test
