@@ -54,9 +54,10 @@ final class Backlogs implements Way.Turns {
         int jobs = Math.max(LEAST_JOBS, Math.min(MOST_BYTES / payload.length(), (int) wanted));
         add(payload, jobs);
         try (CountWatch begun = new CountWatch(bench, BEGUN, queue); CountWatch completed = new CountWatch(bench, COMPLETED, queue)) {
+            Usage before = bench.usage();
             pause.start();
             begun.await(found -> found > added - jobs);
-            Totals done = completed.await(added, jobs, System.nanoTime());
+            Totals done = completed.await(added, jobs, System.nanoTime()).using(bench.usage().minus(before));
             pause.stop();
             rates.put(payload.length(), jobs / Math.max(done.seconds(), SHORTEST_SECONDS));
             return done;

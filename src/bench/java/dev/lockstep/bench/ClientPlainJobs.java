@@ -23,10 +23,10 @@ class ClientPlainJobs implements PlainJobs {
     record Job(int number, String pad) {
     }
 
+    final String queue = "plain-" + UUID.randomUUID();
+    final LockstepClient client;
     private final Bench bench;
-    private final String queue = "plain-" + UUID.randomUUID();
     private final boolean isOrdered;
-    private final LockstepClient client;
     private final UnaryOperator<Subscription> options;
 
     /** The queue is one ordered partition, or a work queue. */

@@ -3,48 +3,66 @@ package dev.lockstep.bench;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.lockstep.testing.TestDatabase;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.sql.SQLException;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 import org.jspecify.annotations.NullMarked;
 
-/** Consumers in a JVM of their own. They warm up, and then take one turn for each byte of their standard input. */
+/**
+ * Consumers in a JVM of their own, which stays warm from one kind of work to the next. It follows the lines of its standard input: the name
+ * of a {@link Work}, which it warms up, then any number of turns, and then the work's end.
+ */
 @NullMarked
 final class ConsumerJvm implements AutoCloseable {
-    private static final String DONE = "Turn done: ";
+    private static final String TURN = "turn";
+    private static final String END = "end";
+    private static final String DONE = "Done: ";
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    enum Work { WORK_QUEUE, ONE_PARTITION, SOME_LONG_JOBS, JOBS_OF_20_MS, TRANSACTIONAL_LISTENER, TRANSACTIONAL_HANDLER }
-
-    record Turn(long jobs, double seconds, Usage usage) {
-    }
-
-    private interface Turns {
-        Totals take(Duration length) throws Exception;
+    record Turn(long operations, long items, double seconds, long[] latencies, Usage usage) {
     }
 
     private final Process process;
 
-    ConsumerJvm(Bench bench, Work work, List<String> jvmOptions, String classPath) throws IOException {
-        List<String> line = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp", classPath));
-        line.addAll(jvmOptions);
-        System.getProperties().stringPropertyNames().stream().filter(name -> name.matches("(bench|test)\\..*"))
-            .forEach(name -> line.add("-D" + name + "=" + System.getProperty(name)));
-        line.addAll(List.of(ConsumerJvm.class.getName(), work.name(), Integer.toString(bench.httpPort()),
+    ConsumerJvm(Bench bench, String classPath) throws IOException {
+        process = Jvm.with(classPath, ConsumerJvm.class.getName(), Integer.toString(bench.httpPort()),
             Integer.toString(bench.postgres().port()), bench.postgres().password(), Long.toString(bench.serverPid()),
-            Long.toString(bench.postmasterPid())));
-        process = new ProcessBuilder(line).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+            Long.toString(bench.postmasterPid())).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    }
+
+    /** Returns at once, so that two sides can warm up at the same time. */
+    void begin(Work work) throws IOException {
+        send(work.name());
+    }
+
+    void awaitWarm() throws IOException {
+        answer();
     }
 
     Totals turn() throws IOException {
-        process.getOutputStream().write(0);
-        process.getOutputStream().flush();
-        String line = process.inputReader().lines().peek(System.out::println).filter(text -> text.startsWith(DONE)).findFirst()
-            .orElseThrow(() -> new IOException("The consumers have ended"));
-        Turn done = JSON.readValue(line.substring(DONE.length()), Turn.class);
-        return new Totals(done.jobs(), done.jobs(), done.seconds(), new Latencies(), done.usage());
+        send(TURN);
+        Turn done = JSON.readValue(answer(), Turn.class);
+        Latencies latencies = new Latencies();
+        Arrays.stream(done.latencies()).forEach(latencies::add);
+        return new Totals(done.operations(), done.items(), done.seconds(), latencies, done.usage());
+    }
+
+    /** Throws if the work's checks fail. */
+    void end() throws IOException {
+        send(END);
+        answer();
+    }
+
+    private void send(String line) throws IOException {
+        process.outputWriter().append(line).append('\n').flush();
+    }
+
+    private String answer() throws IOException {
+        for (String line = process.inputReader().readLine(); line != null; line = process.inputReader().readLine()) {
+            if (line.startsWith(DONE)) {
+                return line.substring(DONE.length());
+            }
+            System.out.println(line);
+        }
+        throw new IOException("The consumers have ended");
     }
 
     @Override
@@ -57,34 +75,24 @@ final class ConsumerJvm implements AutoCloseable {
             failure.printStackTrace();
             System.exit(1);
         });
-        Bench bench = new Bench(BenchOptions.of(System::getProperty), Integer.parseInt(arguments[1]),
-            TestDatabase.at(Integer.parseInt(arguments[2]), arguments[3]), Long.parseLong(arguments[4]), Long.parseLong(arguments[5]));
-        Turns turns = switch (Work.valueOf(arguments[0])) {
-            case WORK_QUEUE -> plain(bench, PlainScenario.CLIENT);
-            case ONE_PARTITION -> plain(bench, PlainScenario.PARTITION);
-            case SOME_LONG_JOBS -> plain(bench, LongJobs.SOME);
-            case JOBS_OF_20_MS -> plain(bench, LongJobs.ALL);
-            case TRANSACTIONAL_LISTENER -> transactional(bench, SpringJobs.single(bench, "jobs_spring"));
-            case TRANSACTIONAL_HANDLER -> transactional(bench, new HandlerJobs(bench, "jobs_single", 0));
-        };
-        WarmUp.run(bench, arguments[0], turns::take);
-        while (System.in.read() >= 0) {
-            Totals done = turns.take(bench.options().slice());
-            System.out.println(DONE + JSON.writeValueAsString(new Turn(done.items(), done.seconds(), done.usage())));
+        Bench bench = new Bench(BenchOptions.of(System::getProperty), Integer.parseInt(arguments[0]),
+            TestDatabase.at(Integer.parseInt(arguments[1]), arguments[2]), Long.parseLong(arguments[3]), Long.parseLong(arguments[4]));
+        for (String work = IO.readln(); work != null; work = IO.readln()) {
+            serve(bench, Work.valueOf(work));
         }
         System.exit(0);
     }
 
-    private static Turns plain(Bench bench, PlainJobs.Side side) {
-        return length -> PlainScenario.turn(bench, side, length);
-    }
-
-    private static Turns transactional(Bench bench, Jobs jobs) throws SQLException {
-        JobTurns turns = new JobTurns(bench, jobs);
-        return length -> {
-            Totals done = turns.turn(length);
-            turns.check();
-            return done;
-        };
+    private static void serve(Bench bench, Work work) throws Exception {
+        Work.Turns turns = work.open(bench);
+        WarmUp.run(bench, work.name(), turns.turn()::take);
+        System.out.println(DONE);
+        while (TURN.equals(IO.readln())) {
+            Totals done = turns.turn().take(bench.options().slice());
+            System.out.println(DONE + JSON.writeValueAsString(
+                new Turn(done.operations(), done.items(), done.seconds(), done.latencies().toArray(), done.usage())));
+        }
+        turns.end().close();
+        System.out.println(DONE);
     }
 }

@@ -23,9 +23,9 @@ import org.springframework.jms.annotation.JmsListener;
 final class ConsumingWays {
     static final String BEAN = "bean";
     static final String TRANSACTIONAL_BEAN = "bean-transactional";
-    private static final String GROUP = "ways";
     /** They run as long as the server. */
-    private static final Backlogs.Consumers DEPLOYED = (bench, queue, threads) -> () -> { };
+    static final Backlogs.Consumers DEPLOYED = (bench, queue, threads) -> () -> { };
+    private static final String GROUP = "ways";
 
     record Regular() {
         @LockstepListener(queue = "${jobs}", concurrency = "${threads}", mode = Mode.REGULAR)

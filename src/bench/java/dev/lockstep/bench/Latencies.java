@@ -24,6 +24,10 @@ final class Latencies {
         }
     }
 
+    long[] toArray() {
+        return Arrays.copyOf(nanos, size);
+    }
+
     int count() {
         return size;
     }
@@ -41,7 +45,7 @@ final class Latencies {
         if (size == 0) {
             return null;
         }
-        long[] sorted = Arrays.copyOf(nanos, size);
+        long[] sorted = toArray();
         Arrays.sort(sorted);
         return sorted[(int) Math.ceil(share * size) - 1] / NANOS_PER_MILLI;
     }
