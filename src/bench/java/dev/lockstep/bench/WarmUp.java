@@ -1,6 +1,7 @@
 package dev.lockstep.bench;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -26,26 +27,44 @@ final class WarmUp {
     private WarmUp() {
     }
 
-    /** Gives up after its own time and half of the remaining reserve, so that later warm-ups get some too. */
     static void run(Bench bench, String side, Work work) throws Exception {
+        run(bench, side, List.of(work));
+    }
+
+    /**
+     * Several works take turns, because they share code, and each drops out once it is quiet. Gives up after their own times and half of
+     * the remaining reserve, so that later warm-ups get some too.
+     */
+    static void run(Bench bench, String side, List<Work> works) throws Exception {
         BenchOptions options = bench.options();
         Duration reserve = RESERVES.getOrDefault(bench.serverPid(), options.warmUpReserve());
-        Duration longest = options.warmUp().plus(reserve.dividedBy(2));
+        Duration own = options.warmUp().multipliedBy(works.size());
+        Duration longest = own.plus(reserve.dividedBy(2));
         long start = System.nanoTime();
-        int quietTurns = 0;
+        int[] quietTurns = new int[works.size()];
         double share;
         Duration taken;
         do {
             Compilers.raisePriority(bench.serverPid());
-            Usage before = bench.usage();
-            work.runFor(options.slice());
-            share = bench.usage().minus(before).compilerShare();
-            quietTurns = share <= AIM ? quietTurns + 1 : 0;
+            share = 0;
+            for (int i = 0; i < works.size(); i++) {
+                if (quietTurns[i] < QUIET_TURNS) {
+                    double ofTurn = compilerShare(bench, works.get(i));
+                    quietTurns[i] = ofTurn <= AIM ? quietTurns[i] + 1 : 0;
+                    share = Math.max(share, ofTurn);
+                }
+            }
             taken = Duration.ofNanos(System.nanoTime() - start);
-        } while (quietTurns < QUIET_TURNS && taken.compareTo(longest) < 0);
-        Duration left = Collections.max(List.of(Duration.ZERO, reserve.plus(options.warmUp()).minus(taken)));
+        } while (Arrays.stream(quietTurns).anyMatch(turns -> turns < QUIET_TURNS) && taken.compareTo(longest) < 0);
+        Duration left = Collections.max(List.of(Duration.ZERO, reserve.plus(own).minus(taken)));
         RESERVES.put(bench.serverPid(), left);
         System.out.printf(Locale.ROOT, "Warmed up %s for %d s. The compilers had %.0f %% of the last turn. The reserve is %d s%n",
             side, taken.toSeconds(), 100 * share, left.toSeconds());
+    }
+
+    private static double compilerShare(Bench bench, Work work) throws Exception {
+        Usage before = bench.usage();
+        work.runFor(bench.options().slice());
+        return bench.usage().minus(before).compilerShare();
     }
 }

@@ -2,25 +2,24 @@ package dev.lockstep.bench;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.lockstep.bench.Beans.Acks;
+import dev.lockstep.bench.Beans.Bean;
 import dev.lockstep.bench.Way.Shape;
 import dev.lockstep.bench.Way.Turns;
-import dev.lockstep.bench.ways.EmptyBean;
 import dev.lockstep.bench.ways.InServer;
 import dev.lockstep.testing.BeanDeployment;
 import dev.lockstep.testing.ServerProcess;
-import java.io.File;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
-import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -28,19 +27,14 @@ import org.junit.jupiter.api.Test;
 /** Times every way to send and to consume with its defaults, by turns: {@code mvn -Pbench verify -Dit.test=WaysBenchmark}. */
 @NullMarked
 class WaysBenchmark {
+    /** Many threads come first: one makes so few calls that the compilers look quiet while its code is still cold. */
+    private static final List<Shape> SENT = List.of(Shape.WORK_16, Shape.PARTITION_16, Shape.WORK_1, Shape.PARTITION_1);
     /** Only one thread at a time consumes a partition. */
-    private static final List<Shape> CONSUMED = List.of(Shape.WORK_1, Shape.WORK_16, Shape.PARTITION_1);
+    private static final List<Shape> CONSUMED = SENT.stream().filter(shape -> shape != Shape.PARTITION_16).toList();
     /** Consumers come first, because a push in SQL makes the server poll more often. */
     private static final List<Kind> KINDS = List.of(new Kind("plain", ConsumingWays.plain(), CONSUMED),
-        new Kind("transactional", ConsumingWays.transactional(), CONSUMED), new Kind("send", SendingWays.all(), List.of(Shape.values())));
+        new Kind("transactional", ConsumingWays.transactional(), CONSUMED), new Kind("send", SendingWays.all(), SENT));
     private static final List<Size> SIZES = List.of(Size.of("100 B", 100), Size.of("100 KB", 100_000));
-    private static final String BEAN = """
-        <message-driven><ejb-name>%1$s</ejb-name><ejb-class>%2$s</ejb-class><transaction-type>%3$s</transaction-type><activation-config>
-        <activation-config-property><activation-config-property-name>destination</activation-config-property-name>
-        <activation-config-property-value>%1$s</activation-config-property-value></activation-config-property>
-        <activation-config-property><activation-config-property-name>maxSession</activation-config-property-name>
-        <activation-config-property-value>%4$d</activation-config-property-value></activation-config-property>
-        </activation-config></message-driven>""";
 
     /** Ways that are comparable. */
     private record Kind(String name, List<Way> ways, List<Shape> shapes) {
@@ -79,14 +73,10 @@ class WaysBenchmark {
     }
 
     private static BeanDeployment application() {
-        String type = EmptyBean.class.getName();
-        String beans = CONSUMED.stream().map(shape -> BEAN.formatted(shape.queueOf(ConsumingWays.BEAN), type, "Bean", shape.threads)
-                + BEAN.formatted(shape.queueOf(ConsumingWays.TRANSACTIONAL_BEAN), type, "Container", shape.threads))
-            .collect(Collectors.joining("", "<ejb-jar xmlns='https://jakarta.ee/xml/ns/jakartaee' version='4.0'><enterprise-beans>",
-                "</enterprise-beans></ejb-jar>"));
-        return new BeanDeployment(ShrinkWrap.create(WebArchive.class, "ways.war").addPackage(InServer.class.getPackage())
-            .addAsWebInfResource(new File("docs/quickstart/src/main/webapp/WEB-INF/jboss-all.xml"))
-            .addAsWebInfResource(new StringAsset(beans), "ejb-jar.xml"));
+        List<Bean> beans = CONSUMED.stream().flatMap(shape -> Stream.of(
+            new Bean(shape.queueOf(ConsumingWays.BEAN), shape.threads, Acks.AUTO),
+            new Bean(shape.queueOf(ConsumingWays.TRANSACTIONAL_BEAN), shape.threads, Acks.IN_TRANSACTION))).toList();
+        return Beans.addedTo(ShrinkWrap.create(WebArchive.class, "ways.war").addPackage(InServer.class.getPackage()), beans);
     }
 
     private void measure(Bench bench, Kind kind, Shape shape) throws Exception {
@@ -95,18 +85,19 @@ class WaysBenchmark {
         try {
             for (Way way : kind.ways()) {
                 if (chosen.isEmpty() || chosen.contains(kind.name()) || chosen.contains(way.name())) {
-                    Turns turns = way.opener().open(bench, shape.queueOf(way.name()), shape);
-                    ways.put(way.name(), turns);
-                    if (shape == Shape.WORK_1) {
-                        WarmUp.run(bench, way.name(), length -> turns.take(SIZES.get(0).payload(), length));
-                    }
+                    ways.put(way.name(), way.opener().open(bench, shape.queueOf(way.name()), shape));
                 }
+            }
+            if (ways.isEmpty()) {
+                return;
             }
             for (Size size : SIZES) {
                 String load = (shape.isOrdered ? "partition, " : "work queue, ") + shape.threads + " × " + size.name();
-                long start = System.nanoTime();
+                warmUp(bench, kind.name() + ", " + load, ways.values(), size.payload());
+                Usage before = bench.usage();
                 byTurns(ways, size.payload()).forEach((way, done) -> table.add(kind.name(), way, load, done.items() / done.seconds()));
-                System.out.printf("%s, %s (%.0f s)%n", kind.name(), load, (System.nanoTime() - start) / 1e9);
+                Usage used = bench.usage().minus(before);
+                System.out.printf("Measured it for %.0f s. The compilers had %.0f %%%n", used.seconds(), 100 * used.compilerShare());
             }
         } finally {
             for (Turns turns : ways.values()) {
@@ -115,12 +106,17 @@ class WaysBenchmark {
         }
     }
 
-    private Map<String, Totals> byTurns(Map<String, Turns> ways, String payload) throws Exception {
-        // two short turns find out how large a backlog a slice needs
-        for (Turns turns : ways.values()) {
+    /** Each load runs other code, so each has a warm-up. Half slices keep that cheap where all is compiled already. */
+    private void warmUp(Bench bench, String load, Collection<Turns> ways, String payload) throws Exception {
+        // this turn finds out how large a backlog must be, and is too short to show whether the compilers are quiet
+        for (Turns turns : ways) {
             turns.take(payload, options.slice().dividedBy(4).plusMillis(1));
-            turns.take(payload, options.slice().dividedBy(2).plusMillis(1));
         }
+        WarmUp.run(bench, load,
+            ways.stream().<WarmUp.Work>map(turns -> slice -> turns.take(payload, slice.dividedBy(2).plusMillis(1))).toList());
+    }
+
+    private Map<String, Totals> byTurns(Map<String, Turns> ways, String payload) throws Exception {
         Map<String, Totals> totals = new LinkedHashMap<>();
         for (int i = 0; i < options.slices(); i++) {
             for (Map.Entry<String, Turns> way : ways.entrySet()) {
