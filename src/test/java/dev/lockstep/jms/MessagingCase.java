@@ -123,6 +123,11 @@ abstract class MessagingCase {
         });
     }
 
+    /** The numbers of this range, as {@link #counted} returns them. */
+    static String[] firstDeliveries(int from, int to) {
+        return IntStream.range(from, to).mapToObj(i -> i + ":1").toArray(String[]::new);
+    }
+
     static void assertGets(JMSConsumer consumer, String... texts) {
         Stream.of(texts).forEach(text -> assertEquals(text, consumer.receiveBody(String.class, PATIENCE)));
         assertNull(consumer.receiveNoWait());

@@ -69,10 +69,6 @@ class PrefetchIT extends MessagingCase {
         }
     }
 
-    private static String[] firstDeliveries(int from, int to) {
-        return IntStream.range(from, to).mapToObj(i -> i + ":1").toArray(String[]::new);
-    }
-
     @ParameterizedTest
     @ValueSource(ints = {Session.SESSION_TRANSACTED, Session.AUTO_ACKNOWLEDGE, Session.CLIENT_ACKNOWLEDGE, Session.DUPS_OK_ACKNOWLEDGE})
     void getsABacklogInOrderWithFewerPops(int mode) throws Exception {
@@ -104,13 +100,13 @@ class PrefetchIT extends MessagingCase {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"group", "selector", "maxDeliveries"})
+    @ValueSource(strings = {"group and selector", "group and maxDeliveries", "selector", "maxDeliveries"})
     void leasesNothingAheadWith(String what) throws Exception {
         Gateway gateway = kept(new Gateway());
-        sendNumbers(producer -> producer.setProperty(what.equals("group") ? "JMSXGroupID" : "Kind", "a"));
-        client.configure(name, Map.of("maxDeliveries", what.equals("maxDeliveries") ? 10 : 0));
+        sendNumbers(producer -> producer.setProperty("Kind", "a").setProperty(what.startsWith("group") ? "JMSXGroupID" : "Other", "a"));
+        client.configure(name, Map.of("maxDeliveries", what.endsWith("maxDeliveries") ? 10 : 0));
         JMSContext session = kept(gateway.factory().createContext(Session.SESSION_TRANSACTED));
-        JMSConsumer consumer = session.createConsumer(queue, what.equals("selector") ? "Kind = 'a'" : null);
+        JMSConsumer consumer = session.createConsumer(queue, what.endsWith("selector") ? "Kind = 'a'" : null);
 
         for (String expected : firstDeliveries(0, 30)) {
             assertCounted(consumer, expected);

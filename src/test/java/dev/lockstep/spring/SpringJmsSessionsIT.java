@@ -37,6 +37,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
@@ -439,6 +440,37 @@ class SpringJmsSessionsIT extends OnSharedServer {
         } catch (JMSException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    /** The receives before each transaction lease a run, and leave acks in the background. */
+    @SpringTest
+    void anAckInATransactionLeavesNothingOfItsMessageGroupLeased() throws Exception {
+        run(none -> {
+            Session session = connection.createSession(Session.DUPS_OK_ACKNOWLEDGE);
+            MessageConsumer consumer = session.createConsumer(session.createQueue(queue));
+            Broker.ofTestServer().push(IntStream.range(0, 60).mapToObj(i -> Broker.item(queue, "ada", null, i)).toList());
+            Work next = new Work() {
+                private int number;
+
+                @Override
+                public void run(TransactionStatus status) throws JMSException {
+                    Message message = consumer.receive(60_000);
+                    assertEquals(number++ + ":1", message.getBody(String.class) + ":" + message.getIntProperty("JMSXDeliveryCount"));
+                }
+            };
+            for (int number = 0; number < 50; number++) {
+                if (number % 25 < 20) {
+                    next.run(null);
+                    continue;
+                }
+                long own = number;
+                commit(status -> {
+                    next.run(status);
+                    assertEquals(own, database.number("select c.lease_end from lockstep.cursor c join lockstep.partition p"
+                        + " on p.id = c.partition_id join lockstep.queue q on q.id = p.queue_id where q.name = ?", queue));
+                });
+            }
+        });
     }
 
     @SpringTest

@@ -23,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class Prefetch {
-    private static final Duration MAX_WAIT = Duration.ofMillis(400);
+    static final Duration MAX_WAIT = Duration.ofMillis(400);
 
     /** @param since when it was fetched, by the policy's clock */
     record Waiting(Fetched message, long since) {
@@ -52,7 +52,7 @@ public final class Prefetch {
         this.source = source;
     }
 
-    private static PrefetchPolicy newPolicy() {
+    static PrefetchPolicy newPolicy() {
         return new PrefetchPolicy(MAX_WAIT, System::nanoTime);
     }
 
@@ -95,7 +95,7 @@ public final class Prefetch {
     /**
      * The next message. Waits for it at most so long, and for a running release, which a pop would overtake.
      *
-     * @param pop leases up to so many messages, and waits so long for the first
+     * @param pop leases up to so many unordered messages or an ordered one, and waits so long for the first
      */
     Optional<Fetched> next(Duration wait, BiFunction<Integer, Duration, List<Fetched>> pop) {
         long end = System.nanoTime() + wait.toNanos();
@@ -152,7 +152,7 @@ public final class Prefetch {
 
     /** Stores the messages of a pop, and takes the one whose turn it is. */
     private Optional<Fetched> exchange(List<Fetched> popped, int most) {
-        if (!popped.isEmpty() && !popped.get(0).mayWait()) {
+        if (!popped.isEmpty() && (popped.get(0).isOrdered() || !popped.get(0).mayWait())) {
             change(() -> isAllowed = false);
             // there are several only if the queue has just got a limit
             send(popped.subList(1, popped.size()));

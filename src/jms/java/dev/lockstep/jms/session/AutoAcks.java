@@ -38,6 +38,7 @@ final class AutoAcks {
     }
 
     synchronized void add(List<Receipt> receipts) {
+        receipts.forEach(Receipt::beginBackgroundAck);
         receipts.forEach(receipt -> unconfirmed.add(new Due(receipt, System.nanoTime())));
         if (!hasWaitingTask) {
             tasks.startNonDaemon(this::send);
@@ -73,7 +74,11 @@ final class AutoAcks {
     }
 
     /** One message that was aborted or has lost its lease rejects the whole step. */
-    private void acknowledge(List<Receipt> receipts) {
+    private void acknowledge(List<Receipt> all) {
+        List<Receipt> receipts = all.stream().filter(receipt -> !receipt.followsFailedAck()).toList();
+        if (receipts.isEmpty()) {
+            return;
+        }
         Step step = new Step();
         receipts.forEach(receipt -> step.ack(receipt.ack()));
         try {
@@ -83,6 +88,7 @@ final class AutoAcks {
                 acknowledge(receipts.subList(0, receipts.size() / 2));
                 acknowledge(receipts.subList(receipts.size() / 2, receipts.size()));
             } else {
+                receipts.forEach(Receipt::noteFailedAck);
                 String reason = "a message may be delivered again, because its ack has failed: " + e.getMessage();
                 connection.reportRecoverable(Failures.because(new JMSException(reason, e.getErrorCode()), e));
             }
