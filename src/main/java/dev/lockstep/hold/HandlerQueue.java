@@ -226,6 +226,11 @@ public final class HandlerQueue {
         return lease(request.withBatch(most), false, one -> node.pops.attempt(index(), one, partitionId));
     }
 
+    /** The same for a run, as in {@link #popRun}. */
+    public Found leaseRun(long partitionId, int most) {
+        return lease(request.forRun(most), false, one -> node.pops.attempt(index(), one, partitionId));
+    }
+
     /** The same for messages that have to wait behind others. It stops before a large one. */
     public Found prefetch(long partitionId, int most) {
         return lease(request.withBatch(most), true, one -> node.pops.attempt(index(), one, partitionId));

@@ -67,9 +67,15 @@ final class LeasingSource implements MessageSource {
 
     private Found lease(long partitionId) {
         if (!queue.isShared(partitionId)) {
-            return queue.lease(partitionId, 1);
+            // only a bean with one slot has no other way to a run
+            return worker.keepsOrder() && worker.speedsUpShortJobs() ? queue.leaseRun(partitionId, runLength())
+                : queue.lease(partitionId, 1);
         }
         return buffer.size() == 0 ? queue.lease(partitionId, wanted()) : queue.prefetch(partitionId, wanted());
+    }
+
+    private int runLength() {
+        return buffer.runLength(worker.messagesPerAck() > 1);
     }
 
     /** How many messages of a work queue to lease. Without prefetching, those of one call. */
@@ -119,7 +125,7 @@ final class LeasingSource implements MessageSource {
     }
 
     private Optional<Assignment> pop() {
-        List<HeldMessage> leased = worker.speedsUpShortJobs() ? queue.popRun(buffer.runLength(worker.messagesPerAck() > 1))
+        List<HeldMessage> leased = worker.speedsUpShortJobs() ? queue.popRun(runLength())
             : queue.pop(queue.allowsPrefetch() ? Math.min(worker.plan().batch(), buffer.batchSize()) : 1);
         // an event wakes only one slot for a partition, but a work queue may have messages for many
         worker.wake(leased.stream().anyMatch(held -> held.lease() != null && held.lease().sharesMore()) ? 2 : 0);

@@ -133,7 +133,7 @@ public class RegularMode {
         if (taken.hasNext() || worker.buffer().size() == 0 || !(worker.isBean() || PrefetchPolicy.isShort(took))) {
             return Way.IN_SLOT;
         }
-        if (worker.speedsUpShortJobs() && mayShareAck(call, disposition)) {
+        if (worker.speedsUpShortJobs() && PrefetchPolicy.isShort(took) && mayShareAck(call, disposition)) {
             return Way.SHARED_ACK;
         }
         return worker.keepsOrder() ? Way.IN_SLOT : Way.COMPLETER;

@@ -19,7 +19,7 @@ interface RunningHandler {
 
     BackgroundAcks acks();
 
-    /** Whether it is a message-driven bean, which acks each message by itself. */
+    /** Whether it is a message-driven bean, which acks each message by itself unless it has {@code messagesPerAck}. */
     boolean isBean();
 
     /** Whether it leases runs of short jobs from ordered partitions, and its slots do not wait for the acks of short unordered jobs. */

@@ -142,7 +142,7 @@ final class Worker implements RunningHandler {
 
     @Override
     public boolean speedsUpShortJobs() {
-        return !plan.isTransactional() && plan.leasesAhead() && !isSequential && queue.sharesAcks();
+        return !plan.isTransactional() && plan.leasesAhead() && (!isSequential || plan.messagesPerAck() > 1) && queue.sharesAcks();
     }
 
     @Override

@@ -101,6 +101,11 @@ class StockWildFlyIT implements LeavingArtemis {
         }
     }
 
+    @Test
+    void beansThatAcceptDuplicatesShareTheirAcks() {
+        new DuplicateBeans(wildFly.onLockstep()).assertOnlyTheyShareAcks();
+    }
+
     /** The measure for the same comparison in {@code DistributionIT}. */
     @Test
     void runsWebApplicationsOnItsOwnListener() throws IOException {

@@ -37,7 +37,7 @@ record BeanHandler(MessageEndpointFactory beans, Source source, ServerTransport 
     }
 
     HandlerRegistration start(BeanOptions bean, int usualConcurrency) throws NoSuchMethodException {
-        Map<String, Object> options = bean.ofHandler(usualConcurrency);
+        Map<String, Object> options = bean.ofHandler(usualConcurrency, isTransacted(beans));
         options.putAll(Map.<String, Object>of("queue", source.destination().queue(), "group", source.group(), "subscription",
             Subscribe.NEW, "mode", isTransacted(beans) ? Mode.TRANSACTIONAL : Mode.REGULAR));
         return HandlerRegistration.start(beans.getEndpointClass(), options, source.leavesOthers()

@@ -1,5 +1,6 @@
 package dev.lockstep.jms.adapter;
 
+import dev.lockstep.internal.AckWindow;
 import dev.lockstep.jms.broker.Milliseconds;
 import dev.lockstep.jms.broker.NamedSubscription;
 import dev.lockstep.jms.broker.Provider;
@@ -50,6 +51,7 @@ public class BeanOptions implements ActivationSpec {
     private boolean usesJndi = true;
     private boolean durable;
     private boolean shared;
+    private boolean acceptsDuplicates;
     private int poolSize = Integer.MAX_VALUE;
 
     public void setDestinationLookup(String value) {
@@ -73,9 +75,10 @@ public class BeanOptions implements ActivationSpec {
         selector = read("messageSelector", value, text -> Failures.get(() -> MessageSelector.of(text))).text();
     }
 
-    /** Both modes acknowledge each message when the bean returns. */
+    /** It has no effect in a container's transaction. */
     public void setAcknowledgeMode(String value) {
-        oneOf("acknowledgeMode", value.replace('_', '-'), "Auto-acknowledge", "Dups-ok-acknowledge");
+        acceptsDuplicates = oneOf("acknowledgeMode", value.replace('_', '-'), "Auto-acknowledge", "Dups-ok-acknowledge")
+            .equals("Dups-ok-acknowledge");
     }
 
     public void setSubscriptionDurability(String value) {
@@ -185,9 +188,12 @@ public class BeanOptions implements ActivationSpec {
     }
 
     /** By their names in {@code QueueHandler} and {@code Retry}. A message that finds no bean in the pool would lose its place. */
-    Map<String, Object> ofHandler(int usualConcurrency) {
+    Map<String, Object> ofHandler(int usualConcurrency, boolean isTransacted) {
         Map<String, Object> all = new HashMap<>(handler);
         all.put("concurrency", Math.min((Integer) all.getOrDefault("concurrency", usualConcurrency), poolSize));
+        if (acceptsDuplicates && !isTransacted) {
+            all.put("messagesPerAck", AckWindow.MAX_JOBS);
+        }
         return all;
     }
 

@@ -1,0 +1,79 @@
+package dev.lockstep.jms;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.lockstep.jms.duplicates.NotingBean;
+import dev.lockstep.testing.Broker;
+import dev.lockstep.testing.StockWildFly;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+
+/** Beans with and without {@code Dups-ok-acknowledge}. Each has a queue of its own. */
+record DuplicateBeans(StockWildFly wildFly) {
+    private static final int MESSAGES = 300;
+    private static final String DUPS_OK = "Dups-ok-acknowledge";
+    private static final List<Bean> BEANS = List.of(new Bean(DUPS_OK, "Bean", 4, true), new Bean(DUPS_OK, "Bean", 1, true),
+        new Bean(DUPS_OK, "Bean", 1, false), new Bean(DUPS_OK, "Container", 4, true), new Bean("Auto-acknowledge", "Bean", 4, true));
+
+    private record Bean(String acknowledgeMode, String transactions, int sessions, boolean hasGroup) {
+        String queue() {
+            return String.join("-", acknowledgeMode, transactions, String.valueOf(sessions), hasGroup ? "group" : "plain");
+        }
+
+        String declaration() {
+            String properties = Map.of("destination", queue(), "acknowledgeMode", acknowledgeMode, "maxSession", sessions,
+                "redeliveryDelay", 50).entrySet().stream().map(one -> """
+                    <activation-config-property><activation-config-property-name>%s</activation-config-property-name>
+                    <activation-config-property-value>%s</activation-config-property-value></activation-config-property>"""
+                    .formatted(one.getKey(), one.getValue())).collect(Collectors.joining());
+            return """
+                <message-driven><ejb-name>%s</ejb-name><ejb-class>%s</ejb-class>
+                <messaging-type>jakarta.jms.MessageListener</messaging-type><transaction-type>%s</transaction-type>
+                <activation-config>%s</activation-config></message-driven>"""
+                .formatted(queue(), NotingBean.class.getName(), transactions, properties);
+        }
+    }
+
+    /** All keep the order, and count only the delivery that fails. */
+    void assertOnlyTheyShareAcks() {
+        wildFly.deploy(ShrinkWrap.create(WebArchive.class, "duplicates.war").addPackage(NotingBean.class.getPackage())
+            .addAsWebInfResource(new StringAsset(BEANS.stream().map(Bean::declaration).collect(Collectors.joining("",
+                "<ejb-jar xmlns='https://jakarta.ee/xml/ns/jakartaee' version='4.0'><enterprise-beans>", "</enterprise-beans></ejb-jar>"))),
+                "ejb-jar.xml"));
+        try {
+            BEANS.forEach(this::assertHandles);
+        } finally {
+            wildFly.undeploy("duplicates.war");
+        }
+    }
+
+    private void assertHandles(Bean bean) {
+        assertEquals(201, new Broker(wildFly.server().http()).push(IntStream.range(0, MESSAGES)
+            .mapToObj(i -> Broker.item(bean.queue(), bean.hasGroup() ? "a" : null, null, i)).toList()).status());
+        String expected = IntStream.range(0, MESSAGES).boxed()
+            .flatMap(i -> i == NotingBean.FAILING ? Stream.of(i + ":1", i + ":2") : Stream.of(i + ":1")).toList().toString();
+
+        MessagingCase.await().until(() -> ofCursor(bean, "c.committed + 1") == MESSAGES);
+
+        MessagingCase.await().untilAsserted(() ->
+            assertEquals(expected, wildFly.applications().get("/duplicates/deliveries?queue=" + bean.queue()).text(), bean.queue()));
+        if (bean.hasGroup()) {
+            long writes = ofCursor(bean, "c.changes");
+            boolean sharesAcks = bean.acknowledgeMode().equals(DUPS_OK) && bean.transactions().equals("Bean");
+            assertTrue(sharesAcks ? writes < MESSAGES / 2 : writes >= MESSAGES, bean.queue() + " has " + writes + " writes");
+        }
+    }
+
+    private long ofCursor(Bean bean, String value) {
+        return wildFly.server().database().number("select coalesce(max(" + value + "), 0) from lockstep.cursor c"
+            + " join lockstep.partition p on p.id = c.partition_id join lockstep.queue q on q.id = p.queue_id where q.name = ?",
+            bean.queue());
+    }
+}
