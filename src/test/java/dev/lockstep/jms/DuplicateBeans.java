@@ -5,7 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.jms.duplicates.NotingBean;
 import dev.lockstep.testing.Broker;
-import dev.lockstep.testing.StockWildFly;
+import dev.lockstep.testing.Http;
+import dev.lockstep.testing.TestDatabase;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -16,7 +17,7 @@ import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 
 /** Beans with and without {@code Dups-ok-acknowledge}. Each has a queue of its own. */
-record DuplicateBeans(StockWildFly wildFly) {
+record DuplicateBeans(Http lockstep, Http applications, TestDatabase database) {
     private static final int MESSAGES = 300;
     private static final String DUPS_OK = "Dups-ok-acknowledge";
     private static final List<Bean> BEANS = List.of(new Bean(DUPS_OK, "Bean", 4, true), new Bean(DUPS_OK, "Bean", 1, true),
@@ -41,29 +42,28 @@ record DuplicateBeans(StockWildFly wildFly) {
         }
     }
 
-    /** All keep the order, and count only the delivery that fails. */
-    void assertOnlyTheyShareAcks() {
-        wildFly.deploy(ShrinkWrap.create(WebArchive.class, "duplicates.war").addPackage(NotingBean.class.getPackage())
+    static WebArchive archive() {
+        return ShrinkWrap.create(WebArchive.class, "duplicates.war").addPackage(NotingBean.class.getPackage())
             .addAsWebInfResource(new StringAsset(BEANS.stream().map(Bean::declaration).collect(Collectors.joining("",
                 "<ejb-jar xmlns='https://jakarta.ee/xml/ns/jakartaee' version='4.0'><enterprise-beans>", "</enterprise-beans></ejb-jar>"))),
-                "ejb-jar.xml"));
-        try {
-            BEANS.forEach(this::assertHandles);
-        } finally {
-            wildFly.undeploy("duplicates.war");
-        }
+                "ejb-jar.xml");
+    }
+
+    /** All keep the order, and count only the delivery that fails. */
+    void assertOnlyTheyShareAcks() {
+        BEANS.forEach(this::assertHandles);
     }
 
     private void assertHandles(Bean bean) {
-        assertEquals(201, new Broker(wildFly.server().http()).push(IntStream.range(0, MESSAGES)
+        assertEquals(201, new Broker(lockstep).push(IntStream.range(0, MESSAGES)
             .mapToObj(i -> Broker.item(bean.queue(), bean.hasGroup() ? "a" : null, null, i)).toList()).status());
         String expected = IntStream.range(0, MESSAGES).boxed()
             .flatMap(i -> i == NotingBean.FAILING ? Stream.of(i + ":1", i + ":2") : Stream.of(i + ":1")).toList().toString();
 
-        MessagingCase.await().until(() -> ofCursor(bean, "c.committed + 1") == MESSAGES);
+        MessagingCase.await().untilAsserted(() -> assertEquals(MESSAGES, ofCursor(bean, "c.committed + 1"), bean.queue()));
 
         MessagingCase.await().untilAsserted(() ->
-            assertEquals(expected, wildFly.applications().get("/duplicates/deliveries?queue=" + bean.queue()).text(), bean.queue()));
+            assertEquals(expected, applications.get("/duplicates/deliveries?queue=" + bean.queue()).text(), bean.queue()));
         if (bean.hasGroup()) {
             long writes = ofCursor(bean, "c.changes");
             boolean sharesAcks = bean.acknowledgeMode().equals(DUPS_OK) && bean.transactions().equals("Bean");
@@ -72,7 +72,7 @@ record DuplicateBeans(StockWildFly wildFly) {
     }
 
     private long ofCursor(Bean bean, String value) {
-        return wildFly.server().database().number("select coalesce(max(" + value + "), 0) from lockstep.cursor c"
+        return database.number("select coalesce(max(" + value + "), 0) from lockstep.cursor c"
             + " join lockstep.partition p on p.id = c.partition_id join lockstep.queue q on q.id = p.queue_id where q.name = ?",
             bean.queue());
     }

@@ -103,7 +103,13 @@ class StockWildFlyIT implements LeavingArtemis {
 
     @Test
     void beansThatAcceptDuplicatesShareTheirAcks() {
-        new DuplicateBeans(wildFly.onLockstep()).assertOnlyTheyShareAcks();
+        ServerProcess server = wildFly.onLockstep().server();
+        wildFly.deploy(DuplicateBeans.archive());
+        try {
+            new DuplicateBeans(server.http(), wildFly.applications(), server.database()).assertOnlyTheyShareAcks();
+        } finally {
+            wildFly.undeploy("duplicates.war");
+        }
     }
 
     /** The measure for the same comparison in {@code DistributionIT}. */
