@@ -20,6 +20,9 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 record DuplicateBeans(Http lockstep, Http applications, TestDatabase database) {
     private static final int MESSAGES = 300;
     private static final String DUPS_OK = "Dups-ok-acknowledge";
+    /** A run is as long as its time allows, and a cold server calls a bean slowly. */
+    private static final Bean WARM_UP = new Bean(DUPS_OK, "Bean", 2, true);
+    private static final int WARM_UP_ROUNDS = 6;
     private static final List<Bean> BEANS = List.of(new Bean(DUPS_OK, "Bean", 4, true), new Bean(DUPS_OK, "Bean", 1, true),
         new Bean(DUPS_OK, "Bean", 1, false), new Bean(DUPS_OK, "Container", 4, true), new Bean("Auto-acknowledge", "Bean", 4, true));
 
@@ -43,24 +46,30 @@ record DuplicateBeans(Http lockstep, Http applications, TestDatabase database) {
     }
 
     static WebArchive archive() {
+        Stream<Bean> all = Stream.concat(Stream.of(WARM_UP), BEANS.stream());
         return ShrinkWrap.create(WebArchive.class, "duplicates.war").addPackage(NotingBean.class.getPackage())
-            .addAsWebInfResource(new StringAsset(BEANS.stream().map(Bean::declaration).collect(Collectors.joining("",
+            .addAsWebInfResource(new StringAsset(all.map(Bean::declaration).collect(Collectors.joining("",
                 "<ejb-jar xmlns='https://jakarta.ee/xml/ns/jakartaee' version='4.0'><enterprise-beans>", "</enterprise-beans></ejb-jar>"))),
                 "ejb-jar.xml");
     }
 
     /** All keep the order, and count only the delivery that fails. */
     void assertOnlyTheyShareAcks() {
+        IntStream.rangeClosed(1, WARM_UP_ROUNDS).forEach(round -> pushAndAwait(WARM_UP, round * MESSAGES));
         BEANS.forEach(this::assertHandles);
     }
 
-    private void assertHandles(Bean bean) {
+    private void pushAndAwait(Bean bean, int total) {
         assertEquals(201, new Broker(lockstep).push(IntStream.range(0, MESSAGES)
             .mapToObj(i -> Broker.item(bean.queue(), bean.hasGroup() ? "a" : null, null, i)).toList()).status());
+        MessagingCase.await().untilAsserted(() -> assertEquals(total, ofCursor(bean, "c.committed + 1"), bean.queue()));
+    }
+
+    private void assertHandles(Bean bean) {
         String expected = IntStream.range(0, MESSAGES).boxed()
             .flatMap(i -> i == NotingBean.FAILING ? Stream.of(i + ":1", i + ":2") : Stream.of(i + ":1")).toList().toString();
 
-        MessagingCase.await().untilAsserted(() -> assertEquals(MESSAGES, ofCursor(bean, "c.committed + 1"), bean.queue()));
+        pushAndAwait(bean, MESSAGES);
 
         MessagingCase.await().untilAsserted(() ->
             assertEquals(expected, applications.get("/duplicates/deliveries?queue=" + bean.queue()).text(), bean.queue()));
