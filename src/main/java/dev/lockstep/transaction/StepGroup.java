@@ -25,7 +25,9 @@ final class StepGroup implements BatchedCall {
     boolean add(StepCall call) {
         int own = Math.max(LEAST_WEIGHT, call.weight());
         List<Object> changed = call.conflicts();
-        if (!calls.isEmpty() && (weight + own > MAX_WEIGHT || !call.kind().equals(kind()) || changed.stream().anyMatch(conflicts::contains))) {
+        boolean fits = calls.isEmpty()
+            || weight + own <= MAX_WEIGHT && call.kind().equals(kind()) && changed.stream().noneMatch(conflicts::contains);
+        if (!fits) {
             return false;
         }
         calls.add(call);

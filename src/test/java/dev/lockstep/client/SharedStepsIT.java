@@ -49,7 +49,7 @@ class SharedStepsIT {
     private static final Expiry HOUR = Expiry.after(Duration.ofHours(1));
 
     private final LockstepClient direct = new LockstepClient(Gateway.SERVER);
-    private final AtomicInteger responses = new AtomicInteger();
+    private final AtomicInteger sharedResponses = new AtomicInteger();
     private final AtomicInteger lostSharedResponses = new AtomicInteger();
 
     /** The job with a number has its own way to end. */
@@ -57,7 +57,8 @@ class SharedStepsIT {
         @Override
         public Step onMessage(Message message, Delivery delivery) throws IOException {
             int job = message.as(Integer.class);
-            Step step = new Step().push(Push.to(out, job).partition(message.partition())).key(KeyOperation.increment(out, "" + job, 1, HOUR))
+            Step step = new Step().push(Push.to(out, job).partition(message.partition()))
+                .key(KeyOperation.increment(out, "" + job, 1, HOUR))
                 .timer(Timer.schedule(out, "" + job, Duration.ofHours(1), "later-" + job, job));
             return switch (job % 23) {
                 case 3 -> step.push(Push.to(out, job).partition("seeds").transactionId("seed"));
@@ -176,7 +177,7 @@ class SharedStepsIT {
 
         await().atMost(Duration.ofMinutes(3)).until(() -> {
             assertEquals(unshared, run(ordered, true));
-            return responses.get() > 0;
+            return sharedResponses.get() > 0;
         });
         assertTrue(unshared.rows().contains("key 0=1") && unshared.calls().contains("19@2") && !unshared.rows().contains("key 3=1"));
     }
@@ -193,7 +194,8 @@ class SharedStepsIT {
             await().atMost(Duration.ofMinutes(2)).until(() -> queue.depth("g") == 0);
         }
         TestDatabase database = TestDatabase.ofTestServer();
-        List<String> rows = new ArrayList<>(database.texts("select 'key ' || key || '=' || value from lockstep.kv where namespace = ?", out));
+        List<String> rows =
+            new ArrayList<>(database.texts("select 'key ' || key || '=' || value from lockstep.kv where namespace = ?", out));
         rows.addAll(database.texts("select 'timer ' || timer_key from lockstep.timer where queue_name = ?", out));
         followUps(out).forEach((partition, jobs) -> rows.add(partition + (ordered ? jobs : jobs.stream().sorted().toList())));
         return new Trace(calls.stream().sorted().toList(), rows.stream().sorted().toList(),
@@ -246,8 +248,9 @@ class SharedStepsIT {
         AtomicInteger candidates = new AtomicInteger();
         return answer -> {
             boolean isShared = answer.body().startsWith("{\"steps\"");
-            responses.addAndGet(isShared ? 1 : 0);
-            if (!answer.body().contains("\"results\"") || answer.body().contains("\"messages\":[{") || candidates.incrementAndGet() % 7 != 0) {
+            sharedResponses.addAndGet(isShared ? 1 : 0);
+            boolean mayBeLost = answer.body().contains("\"results\"") && !answer.body().contains("\"messages\":[{");
+            if (!mayBeLost || candidates.incrementAndGet() % 7 != 0) {
                 return answer;
             }
             lostSharedResponses.addAndGet(isShared ? 1 : 0);
@@ -266,7 +269,8 @@ class SharedStepsIT {
     /** A queue whose partitions exist, and a namespace of the same name. */
     private String output() {
         String out = Broker.unique("out");
-        Step seeds = new Step().once(out, "seed", HOUR).push(Push.to(out, "seed").partition("seeds").transactionId("seed")).push(out, "seed");
+        Step seeds = new Step().once(out, "seed", HOUR).push(out, "seed")
+            .push(Push.to(out, "seed").partition("seeds").transactionId("seed"));
         IntStream.range(0, 2 * THREADS).forEach(p -> seeds.push(Push.to(out, "seed").partition("p" + p)));
         direct.apply(seeds);
         return out;
