@@ -1,11 +1,13 @@
 package dev.lockstep.client;
 
 import dev.lockstep.step.Ack;
+import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.StepFailedException;
 import dev.lockstep.step.StepRefusedException;
 import dev.lockstep.worker.spi.Message;
 import java.lang.System.Logger.Level;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -52,7 +54,7 @@ final class ListHandling {
                 return false;
             }
             Step step = StepHandling.copy(returned);
-            if (hasOtherOutcome(step)) {
+            if (hasOtherOutcome(step) || repeatsAPush(step)) {
                 return split(Level.DEBUG, null);
             }
             completion = new Settlement(context, completer, list.getLast(), true).completion(withAcks(step), commonTrace(messages));
@@ -67,6 +69,13 @@ final class ListHandling {
     private boolean hasOtherOutcome(Step step) {
         return acksOf(step).stream().anyMatch(ack -> ack.status() != Ack.Status.COMPLETED
             && list.stream().anyMatch(one -> new Conflicts(one.received().ack()).isOwnAck(ack)));
+    }
+
+    /** The server would only leave the second push out. In a step of its own, it makes the whole step a duplicate. */
+    private static boolean repeatsAPush(Step step) {
+        Set<List<String>> seen = new HashSet<>();
+        return step.operations().stream().anyMatch(part -> part instanceof Push push && push.transactionId() != null
+            && !seen.add(List.of(push.queue(), push.partition(), push.transactionId())));
     }
 
     /** The ack of the last message of an ordered partition settles those before it, unless each ack has to be seen. */

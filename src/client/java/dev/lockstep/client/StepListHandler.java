@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 public interface StepListHandler {
     /**
      * Handles messages of a work queue, or of one partition in order. A list of several messages succeeds as a whole. If the handler
-     * throws, its step is refused, or the step has another outcome than success for one of them, no attempt is counted, and each message
-     * comes again in a list of its own.
+     * throws, or its step is refused, pushes one {@code transactionId} twice or has another outcome than success for one of them, no
+     * attempt is counted, and each message comes again in a list of its own.
      *
      * @param messages 1 to {@link Subscription#messagesPerTransaction}. A redelivered message always comes alone
      * @param delivery has the attempt and the ack of the first message

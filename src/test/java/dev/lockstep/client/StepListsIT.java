@@ -82,6 +82,18 @@ class StepListsIT {
         assertEquals(List.of(1, 0, 2, 3, 4, 5, 6, 7), stored());
     }
 
+    @Test
+    void aDuplicateWithinAListDropsTheWholeStepOfItsMessage() {
+        consume(true, 4, (messages, _) -> {
+            Step step = new Step();
+            numbers(messages)
+                .forEach(job -> step.push(Push.to(out + "-once", job).transactionId(job == 2 ? "1" : "" + job)).push(out, job));
+            return step;
+        });
+
+        assertEquals(List.of(0, 1, 3), stored());
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void anotherOutcomeThanSuccessCountsOnlyForAMessageThatIsAlone(boolean ordered) {
