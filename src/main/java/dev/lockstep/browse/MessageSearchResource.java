@@ -2,12 +2,15 @@ package dev.lockstep.browse;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.lockstep.browse.MessageBrowseRepository.Filter;
-import dev.lockstep.browse.MessageSearchRepository.Looked;
+import dev.lockstep.browse.MessageSearchRepository.Candidate;
 import dev.lockstep.browse.MessageViews.MessageView;
+import dev.lockstep.filter.ContainedText;
+import dev.lockstep.filter.Finding;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.json.CallMemory;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.rest.Page;
 import dev.lockstep.platform.rest.Parameters;
@@ -43,10 +46,12 @@ public class MessageSearchResource {
     private static final Duration LIMIT = Duration.ofSeconds(2);
     /** A step looks at each partition. If even the first one were cut off, the search would never move on. */
     private static final Duration FIRST_STEP_LIMIT = Duration.ofSeconds(20);
-    /** Messages that one statement reads, at first and at most; fewer where they may be large. */
+    /** Messages that one statement lists, at first and at most. */
     private static final int FIRST_STEP = 500;
     private static final int MAX_STEP = 10_000;
-    private static final long MAX_STEP_BYTES = 16L * 1024 * 1024;
+    /** What one statement reads of them. The time is checked after each such part. */
+    private static final int MAX_PART = 1000;
+    private static final long MAX_PART_BYTES = 2L * 1024 * 1024;
 
     @Inject
     private MessageSearchRepository messages;
@@ -62,12 +67,13 @@ public class MessageSearchResource {
      *
      * @param messages at most {@value #MAX_RESULTS}, the newest first
      * @param searched how many messages this call has looked at
-     * @param encrypted how many of them it could not search, because they are stored encrypted
+     * @param unreadable how many of their payloads it could not decrypt or read
+     * @param encrypted how many of those are stored encrypted
      * @param until when the last of them was created; null if there was none
      * @param next what the next call sends as {@code after}; null if all are searched
      * @param states the state of each message over all groups; absent unless requested
      */
-    public record Found(List<MessageView> messages, long searched, long encrypted, String until, String next,
+    public record Found(List<MessageView> messages, long searched, long unreadable, long encrypted, String until, String next,
                         @JsonInclude(JsonInclude.Include.NON_NULL) List<DeliveryStatus.State> states) {
     }
 
@@ -92,8 +98,8 @@ public class MessageSearchResource {
             return new Place(Parameters.instant("after", text.substring(0, end)), Long.parseLong(text.substring(end + 1)));
         }
 
-        Place after(Looked message) {
-            return new Place(message.createdAt(), message.placeAtInstant() + (message.createdAt().equals(createdAt) ? sameInstant : 0));
+        Place after(Candidate message) {
+            return new Place(message.createdAt(), 1 + (message.createdAt().equals(createdAt) ? sameInstant : 0));
         }
 
         /** The end of the time that is left; exclusive. */
@@ -118,20 +124,21 @@ public class MessageSearchResource {
         }
         Instant since = from == null || from.isEmpty() ? Instant.EPOCH : Parameters.instant("from", from);
         Filter filter = new Filter(Parameters.name(queue), Parameters.name(partition), null, null, null, since, null);
-        return new Search(filter, sought, Place.of(after)).run(withStates);
+        return new Search(filter, new ContainedText(sought), Place.of(after)).run(withStates);
     }
 
     private final class Search {
         private final long endsAt = System.nanoTime() + LIMIT.toNanos();
         private final UUID tenant = caller.get().tenant();
         private final Filter filter;
-        private final String text;
-        private final List<Looked> found = new ArrayList<>();
+        private final ContainedText text;
+        private final List<Candidate> found = new ArrayList<>();
         private Place place;
         private long searched;
+        private long unreadable;
         private long encrypted;
 
-        Search(Filter filter, String text, Place start) {
+        Search(Filter filter, ContainedText text, Place start) {
             this.filter = filter;
             this.text = text;
             this.place = start;
@@ -139,46 +146,72 @@ public class MessageSearchResource {
 
         Found run(boolean withStates) {
             boolean isComplete = false;
-            long most = Math.max(1, Math.min(MAX_STEP, MAX_STEP_BYTES / Math.max(1, transactions.call(() -> messages.largestMessage(tenant, filter)))));
-            long step = Math.min(FIRST_STEP, most);
-            long left = LIMIT.toMillis();
-            while (!isComplete && left > 0 && found.size() < MAX_RESULTS) {
+            int step = FIRST_STEP;
+            while (!isComplete && goesOn()) {
                 try {
-                    isComplete = look(step, searched == 0 ? FIRST_STEP_LIMIT.toMillis() : left);
-                    step = Math.min(2 * step, most);
+                    isComplete = look(step, searched == 0 ? FIRST_STEP_LIMIT.toMillis() : Math.max(1, millisLeft()));
+                    step = Math.min(2 * step, MAX_STEP);
                 } catch (RuntimeException e) {
                     if (DatabaseFailure.of(e) != DatabaseFailure.DEADLINE) {
                         throw e;
                     }
+                    break;
                 }
-                left = Duration.ofNanos(endsAt - System.nanoTime()).toMillis();
             }
             List<MessageView> shown = found.isEmpty() ? List.of() : transactions.call(() -> messages.show(tenant, found));
-            return new Found(shown, searched, encrypted, searched == 0 ? null : WireTime.millis(place.createdAt()),
+            return new Found(shown, searched, unreadable, encrypted, searched == 0 ? null : WireTime.millis(place.createdAt()),
                 isComplete ? null : place.text(), withStates ? transactions.call(() -> standings.states(shown)) : null);
         }
 
+        private long millisLeft() {
+            return Duration.ofNanos(endsAt - System.nanoTime()).toMillis();
+        }
+
+        /** Each call looks at some messages, however long it took to list them. */
+        private boolean goesOn() {
+            return found.size() < MAX_RESULTS && (searched == 0 || millisLeft() > 0);
+        }
+
         /** Looks at the next messages. @return whether these were the last ones */
-        private boolean look(long step, long millis) {
+        private boolean look(int step, long millis) {
             Filter rest = new Filter(filter.queue(), filter.partition(), null, null, null, filter.from(), place.end());
-            List<Looked> looked = transactions.call(() -> messages.search(tenant, rest, text, new Page(step, place.sameInstant()), millis));
-            if (looked.isEmpty()) {
-                return true;
+            List<Candidate> page = transactions.call(() -> messages.candidates(tenant, rest, new Page(step, place.sameInstant()), millis));
+            int looked = 0;
+            while (looked < page.size() && goesOn()) {
+                looked += judge(firstPart(page.subList(looked, page.size())));
             }
-            Looked last = null;
-            for (Looked message : looked) {
-                last = message;
-                if (message.matches()) {
+            return looked == page.size() && looked < step;
+        }
+
+        private static List<Candidate> firstPart(List<Candidate> all) {
+            int end = 0;
+            for (long bytes = 0; end < Math.min(all.size(), MAX_PART) && bytes < MAX_PART_BYTES; end++) {
+                bytes += all.get(end).bytes();
+            }
+            return all.subList(0, end);
+        }
+
+        /** @return how many it has looked at before it had enough results */
+        private int judge(List<Candidate> part) {
+            List<Finding> findings;
+            try {
+                findings = transactions.call(() -> messages.judge(tenant, filter.queue(), part, text));
+            } finally {
+                CallMemory.release();
+            }
+            int looked = 0;
+            for (; looked < part.size() && found.size() < MAX_RESULTS; looked++) {
+                Candidate message = part.get(looked);
+                if (findings.get(looked) == Finding.MATCH) {
                     found.add(message);
-                    if (found.size() == MAX_RESULTS) {
-                        break;
-                    }
+                } else if (findings.get(looked) == Finding.UNREADABLE) {
+                    unreadable++;
+                    encrypted += message.isEncrypted() ? 1 : 0;
                 }
+                place = place.after(message);
             }
-            searched += last.place();
-            encrypted += last.encrypted();
-            place = place.after(last);
-            return found.size() < MAX_RESULTS && last.place() < step;
+            searched += looked;
+            return looked;
         }
     }
 }

@@ -88,8 +88,9 @@ public class DeadLetterResource {
                                @QueryParam("errorContains") String errorContains,
                                @QueryParam("from") String from, @QueryParam("to") String to, @QueryParam("limit") String limit,
                                @QueryParam("offset") String offset, @QueryParam("after") String after,
-                               @QueryParam("where") String where, @QueryParam("payloadContains") String payloadContains) {
-        Optional<ContentFilter> content = content(where, payloadContains, after);
+                               @QueryParam("where") String where, @QueryParam("payloadContains") String payloadContains,
+                               @QueryParam("orTransactionId") String orTransactionId) {
+        Optional<ContentFilter> content = content(where, payloadContains, after).map(sought -> sought.orTransactionId(orTransactionId));
         Filter filter = filter(queue, group, partition, reason, errorContains, from, to);
         Page page = Page.of(limit, offset, LIMIT, MAX_LIMIT);
         UUID tenant = caller.get().tenant();
@@ -106,9 +107,10 @@ public class DeadLetterResource {
                            @QueryParam("partition") String partition, @QueryParam("reason") String reason,
                            @QueryParam("errorContains") String errorContains,
                            @QueryParam("from") String from, @QueryParam("to") String to,
-                           @QueryParam("where") String where, @QueryParam("payloadContains") String payloadContains) {
+                           @QueryParam("where") String where, @QueryParam("payloadContains") String payloadContains,
+                           @QueryParam("orTransactionId") String orTransactionId) {
         caller.requirePayloads();
-        Optional<ContentFilter> content = ContentFilter.of(where, payloadContains);
+        Optional<ContentFilter> content = ContentFilter.of(where, payloadContains).map(sought -> sought.orTransactionId(orTransactionId));
         Filter filter = filter(queue, group, partition, reason, errorContains, from, to);
         return Response.ok(export.of(caller.get().tenant(), filter, content), DeadLetterExport.MEDIA_TYPE)
             .header(FILTERED, content.isPresent())

@@ -1,46 +1,53 @@
 package dev.lockstep.filter;
 
 import dev.lockstep.filter.MessageFilter.Subject;
-import dev.lockstep.step.Json;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import dev.lockstep.message.MessageHeaders;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** Looks for plain text in the payload and the headers of a message, however its sender has escaped or encoded it. */
+/**
+ * Looks for plain text in the payload and the headers of a message, however its sender has escaped or encoded it. The searches of messages
+ * and of dead letters share this rule.
+ */
 @NullMarked
 public final class ContainedText {
-    private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u(\\p{XDigit}{4})|([\"\\\\/bfnrt]))");
-    private static final String ESCAPED = "\"\\/bfnrt";
-    private static final String MEANT = "\"\\/\b\f\n\r\t";
+    /** How often JSON inside a string is read again. It bounds the passes over a payload. */
+    static final int MAX_NESTING = 8;
+    private static final String SYNTAX = "\"\\{}[],:";
 
     private final String text;
+    /** People copy pieces of JSON from pages that indent it. Empty if the text has nothing of JSON. */
+    private final List<ReadJson> pieces;
 
     public ContainedText(String text) {
         this.text = text;
+        this.pieces = text.chars().anyMatch(one -> SYNTAX.indexOf(one) >= 0)
+            ? List.of(new ReadJson(text, false), new ReadJson(text, true)) : List.of();
     }
 
     /** Takes a message as {@link Finding#of} does. */
     public Finding in(Subject stored) {
-        if (stored.headers().entrySet().stream().anyMatch(header -> header.getKey().contains(text) || isIn(header.getValue()))) {
+        String headers = MessageHeaders.text(stored.headers());
+        if (headers != null && isIn(headers, 0)) {
             return Finding.MATCH;
         }
         String payload = stored.payload();
         if (payload == null) {
             return Finding.UNREADABLE;
         }
-        // the console and the export show a payload without white space
-        String compact = Json.checked(payload).compact().text();
-        return isIn(payload) || !compact.equals(payload) && isIn(compact) ? Finding.MATCH : JmsBodies.read(stored.headers(), payload)
-            .map(body -> !body.equals(payload) && isIn(body) ? Finding.MATCH : Finding.NO_MATCH).orElse(Finding.UNREADABLE);
+        return isIn(payload, 0) ? Finding.MATCH : JmsBodies.read(stored.headers(), payload)
+            .map(body -> !body.equals(payload) && isIn(body, 0) ? Finding.MATCH : Finding.NO_MATCH).orElse(Finding.UNREADABLE);
     }
 
-    private boolean isIn(String json) {
-        return json.contains(text) || json.indexOf('\\') >= 0 && ESCAPE.matcher(json).replaceAll(ContainedText::unescaped).contains(text);
-    }
-
-    private static String unescaped(MatchResult escape) {
-        int meant = escape.group(1) == null ? MEANT.charAt(ESCAPED.indexOf(escape.group(2))) : Integer.parseInt(escape.group(1), 16);
-        return Matcher.quoteReplacement(Character.toString(meant));
+    private boolean isIn(String json, int nesting) {
+        if (json.contains(text)) {
+            return true;
+        }
+        if (pieces.isEmpty() && json.indexOf('\\') < 0) {
+            return false;
+        }
+        ReadJson read = new ReadJson(json, false);
+        return read.contains(text) || pieces.stream().anyMatch(read::contains)
+            || (nesting < MAX_NESTING && read.embedded().stream().anyMatch(inner -> isIn(inner, nesting + 1)));
     }
 }

@@ -102,6 +102,11 @@ public final class WhereParser {
         require(parts.get(0).isTextual() && parts.get(1).isTextual() && element.size() == (parts.get(2).isMissingNode() ? 2 : 3),
             "a condition is [field, op, value], or an object with these three keys");
         String field = parts.get(0).textValue();
+        if (purpose == Purpose.SEARCH) {
+            JmsProperties.whyNone(field.replaceFirst("^(properties|headers)\\.", "")).ifPresent(why -> {
+                throw WhereText.refusal(why);
+            });
+        }
         require(isField(field, purpose), "there is no field '" + Warnings.shown(field) + "'; use queue, partition, transactionId, "
             + "headers.<name in lower case>, " + (purpose == Purpose.SEARCH ? "properties.<name>, " : "")
             + "or data with a path of at most " + MAX_STEPS + " steps" + adviceOnProperty(field, purpose));

@@ -2,6 +2,7 @@ package dev.lockstep.filter;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -34,6 +35,28 @@ class ContainedTextTest {
         String payload = "{\"id\": 15, \"name\": \"Berg, Anna\"}";
         assertEquals(List.of(Finding.MATCH, Finding.MATCH, Finding.NO_MATCH),
             Stream.of("\"id\": 15, \"n", "\"id\":15,\"n", "Berg,Anna").map(text -> find(text, Map.of(), payload)).toList());
+    }
+
+    @Test
+    void readsJsonInsideAStringUpToALimit() {
+        String payload = "\"M\\u00fcller\"";
+        for (int nesting = 0; nesting <= ContainedText.MAX_NESTING; nesting++) {
+            assertEquals(Finding.MATCH, find("Müller", Map.of(), payload), payload);
+            payload = "[" + TextNode.valueOf(payload) + "]";
+        }
+        assertEquals(Finding.NO_MATCH, find("Müller", Map.of(), payload));
+        assertEquals(Finding.NO_MATCH, find("c:A", Map.of(), "\"c:\\\\u0041\""));
+    }
+
+    @Test
+    void ignoresWhiteSpaceBetweenTokensAndNowhereElse() {
+        String payload = "{\"name\":\"Berg,Anna\",\"ids\":[1,2]}";
+        for (String text : List.of("\"name\": \"Berg", "name\" : \"Berg", "[ 1,\n 2 ]", "Anna\", \"ids")) {
+            assertEquals(Finding.MATCH, find(text, Map.of(), payload), text);
+        }
+        for (String text : List.of("Berg, Anna", "\"Berg, Anna\"", " ", "An na")) {
+            assertEquals(Finding.NO_MATCH, find(text, Map.of(), payload), text);
+        }
     }
 
     @Test
