@@ -1,6 +1,7 @@
 package dev.lockstep.cursor;
 
 import dev.lockstep.cursor.CursorWrites.NewCursor;
+import dev.lockstep.group.Backlog;
 import dev.lockstep.group.GroupCursors;
 import dev.lockstep.group.GroupCursors.QueuePartition;
 import dev.lockstep.message.DeadMarkRepository;
@@ -20,6 +21,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,6 +47,8 @@ public class SeekRepository extends PipelineRepository implements GroupCursors {
     /** Where the cursors go. A partition without an end has its current one. Only one with messages on both sides needs a search. */
     private static final String TARGETS = Sql.of("""
         select a.partition_id, t.committed, t.committed + 1 < p.next_offset as has_more, c.committed = t.committed and ${isAtRest} as stays,
+            c.scanned is not null as is_shared, coalesce(c.committed < t.committed, true) as is_behind,
+            t.committed >= p.log_start as has_earlier,
             (select lockstep.first_offset_since(a.partition_id, p.log_start, p.next_offset, g.start_at) from lockstep.consumer_group g
              where c.place is null and g.queue_id = p.queue_id and g.name = a.consumer_group
                and g.first_start_at is not null) as changed_start
@@ -68,11 +72,32 @@ public class SeekRepository extends PipelineRepository implements GroupCursors {
         from unnest(?) as a (partition_id) cross join lateral %s p
         group by p.queue_id""".formatted(Newest.narrow("lockstep.partition", "id", "a.partition_id", "queue_id"));
 
-    private record Seek(String group, @Nullable Instant from, Consumer<Long> ready) {
+    private record Seek(String group, @Nullable Instant from, boolean onlyForward, Consumer<Long> ready) {
     }
 
-    /** @param stays whether the cursor is there already, and has nothing to reset */
-    private record Target(NewCursor to, boolean stays, boolean hasMore) {
+    /**
+     * Where a cursor goes.
+     *
+     * @param stays whether it is there already, and has nothing to reset
+     * @param isBehind whether it is missing, or stands before the target
+     * @param hasEarlier whether the partition has messages before the target
+     */
+    private record Target(NewCursor to, boolean stays, boolean hasMore, boolean isShared, boolean isBehind, boolean hasEarlier) {
+        long partitionId() {
+            return to.cursor().partitionId();
+        }
+
+        boolean maySkip() {
+            return hasEarlier && (isBehind || isShared);
+        }
+    }
+
+    /**
+     * What became of a page.
+     *
+     * @param contested the partitions where a consumer has created the cursor first. They are not moved, and not counted
+     */
+    private record Moved(long skipped, List<Long> contested) {
     }
 
     /** In the order of the page; waits until a transaction that holds a cursor has settled. */
@@ -86,8 +111,8 @@ public class SeekRepository extends PipelineRepository implements GroupCursors {
      * locks, and moves those cursors in a second pass.
      */
     @Override
-    public int seek(UUID tenant, String group, String queue, @Nullable String partition, @Nullable Instant from,
-                    Consumer<QueuePartition> ready) {
+    public Reach seek(UUID tenant, String group, String queue, @Nullable String partition, @Nullable Instant from, boolean onlyForward,
+                      Consumer<QueuePartition> ready) {
         long[] locked = lockToMove(tenant, group, queue, partition);
 
         // the ends are read after the cursors are locked, so that no message settled in the meantime comes back
@@ -96,16 +121,46 @@ public class SeekRepository extends PipelineRepository implements GroupCursors {
         Rows<PartitionPage> pages = PartitionPageRepository.list(listing, tenant, queue, partition);
         run(listing);
 
-        Seek seek = new Seek(group, from, id -> ready.accept(new QueuePartition(queueId.first().orElse(0L), queue, id)));
-        List<List<Long>> contested = new ArrayList<>();
-        int partitions = 0;
-        for (PartitionPage page : pages.list()) {
-            List<Long> ids = page.ids();
-            contested.add(move(seek, ids, page.ends(), locked));
-            partitions += ids.size();
+        Seek seek = new Seek(group, from, onlyForward, id -> ready.accept(new QueuePartition(queueId.first().orElse(0L), queue, id)));
+        List<Moved> moved = pages.list().stream().map(page -> move(seek, page.ids(), page.ends(), locked)).toList();
+        long skipped = 0;
+        for (Moved page : moved) {
+            skipped += page.skipped() + (page.contested().isEmpty() ? 0 : moveContested(seek, page.contested()));
         }
-        contested.stream().filter(ids -> !ids.isEmpty()).forEach(ids -> moveContested(seek, ids));
-        return partitions;
+        return new Reach(size(pages), skipped);
+    }
+
+    @Override
+    public Reach preview(UUID tenant, String group, String queue, @Nullable String partition, Instant from) {
+        Rows<PartitionPage> pages = runAlone(listing -> PartitionPageRepository.list(listing, tenant, queue, partition));
+        return new Reach(size(pages), pages.list().stream()
+            .mapToLong(page -> sum(skipped(group, targets(group, from, page.ids(), page.ends())))).sum());
+    }
+
+    private static int size(Rows<PartitionPage> pages) {
+        return pages.list().stream().mapToInt(page -> page.ids().size()).sum();
+    }
+
+    private List<Target> targets(String group, @Nullable Instant from, List<Long> partitionIds, List<Long> ends) {
+        return select(TARGETS, row -> new Target(target(row, group), row.getBoolean("stays"), row.getBoolean("has_more"),
+                row.getBoolean("is_shared"), row.getBoolean("is_behind"), row.getBoolean("has_earlier")),
+            group, from, SqlArray.bigints(partitionIds), SqlArray.bigints(ends)).list();
+    }
+
+    /** How many unsettled messages lie before the targets, by partition. */
+    private Map<Long, Long> skipped(String group, List<Target> targets) {
+        Map<Long, Long> skipped = new HashMap<>();
+        List<Target> skipping = targets.stream().filter(Target::maySkip).toList();
+        if (!skipping.isEmpty()) {
+            select(Backlog.BEFORE_OFFSETS, row -> Map.entry(row.getLong("partition_id"), row.getLong("unsettled")),
+                SqlArray.bigints(skipping, Target::partitionId), SqlArray.bigints(skipping, target -> target.to().committed() + 1), group)
+                .list().forEach(counted -> skipped.put(counted.getKey(), counted.getValue()));
+        }
+        return skipped;
+    }
+
+    private static long sum(Map<Long, Long> skipped) {
+        return skipped.values().stream().mapToLong(Long::longValue).sum();
     }
 
     private long[] lockToMove(UUID tenant, String group, String queue, @Nullable String partition) {
@@ -125,11 +180,13 @@ public class SeekRepository extends PipelineRepository implements GroupCursors {
             .mapToLong(Long::longValue).sorted().toArray();
     }
 
-    private void moveContested(Seek seek, List<Long> partitionIds) {
+    /** Returns how many messages it has skipped. */
+    private long moveContested(Seek seek, List<Long> partitionIds) {
         run(pipeline -> pipeline.waitAtMost(CursorLockRepository.OUT_OF_ORDER_WAIT));
         try {
-            if (move(seek, partitionIds, List.of(), lock(LOCK_TO_MOVE, seek.group(), partitionIds)).isEmpty()) {
-                return;
+            Moved moved = move(seek, partitionIds, List.of(), lock(LOCK_TO_MOVE, seek.group(), partitionIds));
+            if (moved.contested().isEmpty()) {
+                return moved.skipped();
             }
         } catch (RuntimeException e) {
             if (!DatabaseFailure.isLockTimeout(e)) {
@@ -139,19 +196,21 @@ public class SeekRepository extends PipelineRepository implements GroupCursors {
         throw new ConcurrentChangeException("consumers have begun on partitions during the seek");
     }
 
-    /** Moves the locked cursors of a page, and creates the others. Returns the partitions where a consumer has done that first. */
-    private List<Long> move(Seek seek, List<Long> partitionIds, List<Long> ends, long[] locked) {
-        List<Target> targets = select(TARGETS,
-            row -> new Target(target(row, seek.group()), row.getBoolean("stays"), row.getBoolean("has_more")),
-            seek.group(), seek.from(), SqlArray.bigints(partitionIds), SqlArray.bigints(ends)).list();
+    /** Moves the locked cursors of a page, and creates the others. */
+    private Moved move(Seek seek, List<Long> partitionIds, List<Long> ends, long[] locked) {
+        List<Target> targets = targets(seek.group(), seek.from(), partitionIds, ends);
+        Map<Long, Long> skipped = skipped(seek.group(), targets);
 
         Map<CursorKey, Long> moved = new LinkedHashMap<>();
+        Map<CursorKey, Long> passed = new LinkedHashMap<>();
         List<NewCursor> missing = new ArrayList<>();
         for (Target target : targets) {
             CursorKey cursor = target.to().cursor();
             if (Arrays.binarySearch(locked, cursor.partitionId()) < 0) {
                 missing.add(target.to());
-            } else if (!target.stays()) {
+            } else if (seek.onlyForward() && target.isShared()) {
+                passed.put(cursor, target.to().committed());
+            } else if (seek.onlyForward() ? target.isBehind() : !target.stays()) {
                 moved.put(cursor, target.to().committed());
             }
             if (!target.stays() || target.hasMore()) {
@@ -161,13 +220,16 @@ public class SeekRepository extends PipelineRepository implements GroupCursors {
 
         Pipeline writing = new Pipeline();
         OpenMessageWriteRepository.reset(writing, moved, false);
-        DeadMarkRepository.deleteAfter(writing,
-            targets.stream().filter(Target::hasMore).map(target -> target.to().cursor().at(target.to().committed())).toList());
+        OpenMessageWriteRepository.skipUpTo(writing, passed);
+        DeadMarkRepository.deleteAfter(writing, targets.stream().filter(target -> target.hasMore() && !seek.onlyForward())
+            .map(target -> target.to().cursor().at(target.to().committed())).toList());
         Rows<Long> created = CursorWriteRepository.create(writing, missing);
         run(writing);
 
         Set<Long> own = new HashSet<>(created.list());
-        return missing.stream().map(one -> one.cursor().partitionId()).filter(id -> !own.contains(id)).toList();
+        List<Long> contested = missing.stream().map(one -> one.cursor().partitionId()).filter(id -> !own.contains(id)).toList();
+        contested.forEach(skipped::remove);
+        return new Moved(sum(skipped), contested);
     }
 
     @Override

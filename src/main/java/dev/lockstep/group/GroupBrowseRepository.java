@@ -6,6 +6,7 @@ import dev.lockstep.filter.WhereParser;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.json.WireTime;
+import dev.lockstep.platform.rest.Listed;
 import dev.lockstep.platform.security.QuotesValues;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
@@ -27,7 +28,7 @@ public class GroupBrowseRepository extends PipelineRepository {
         p.id = any (array(
             select v.id from chosen_queue o join lockstep.queue q on q.id = o.queue_id
             cross join lateral (select id, name from lockstep.partition where queue_id = q.id order by name limit %1$d) v
-            order by q.name, v.name limit %1$d))""".formatted(MAX_ROWS);
+            order by q.name, v.name limit %1$d))""".formatted(MAX_ROWS + 1);
 
     /** Parameters are the tenant, the group twice and the number of rows. */
     private static final String DETAIL = Cohorts.of("""
@@ -70,7 +71,7 @@ public class GroupBrowseRepository extends PipelineRepository {
         order by s.consumer_group, q.name
         limit ?""";
 
-    private static final String LAGGING = Cohorts.of(Backlog.OF_TENANT).forOldest(MAX_ROWS) + """
+    private static final String LAGGING = Cohorts.of(Backlog.OF_TENANT).forOldest(MAX_ROWS + 1) + """
         , lagging as (
             select b.*, """ + Backlog.OLDEST + """
                 as oldest
@@ -138,8 +139,8 @@ public class GroupBrowseRepository extends PipelineRepository {
     }
 
     /** Each group on each queue, sorted by group and queue. */
-    List<Group> list(UUID tenant) {
-        return searchQueues(LIST, GroupBrowseRepository::group, tenant, MAX_ROWS).list();
+    Listed<Group> list(UUID tenant) {
+        return Listed.of(searchQueues(LIST, GroupBrowseRepository::group, tenant, MAX_ROWS + 1).list(), MAX_ROWS);
     }
 
     private static Group group(ResultSet row) throws SQLException {
@@ -154,14 +155,16 @@ public class GroupBrowseRepository extends PipelineRepository {
     }
 
     /** The group's partitions by queue, sorted by name; empty if the group has no cursor. */
-    Map<String, Detail> detail(UUID tenant, String group) {
+    Listed<Map.Entry<String, Detail>> detail(UUID tenant, String group) {
         Map<String, Detail> byQueue = new LinkedHashMap<>();
-        for (DetailRow row : searchQueues(DETAIL, GroupBrowseRepository::detailRow, tenant, group, group, MAX_ROWS).list()) {
+        Listed<DetailRow> listed = Listed.of(searchQueues(DETAIL, GroupBrowseRepository::detailRow, tenant, group, group, MAX_ROWS + 1).list(),
+            MAX_ROWS);
+        for (DetailRow row : listed.rows()) {
             byQueue.computeIfAbsent(row.queue(), queue ->
                 new Detail(row.conflation(), KIND, new ArrayList<>(), row.filtered())).partitions()
                 .add(row.partition());
         }
-        return byQueue;
+        return new Listed<>(List.copyOf(byQueue.entrySet()), listed.truncated());
     }
 
     private static DetailRow detailRow(ResultSet row) throws SQLException {
@@ -173,10 +176,10 @@ public class GroupBrowseRepository extends PipelineRepository {
     }
 
     /** The partitions on which groups have left a message unsettled for longer than this, the oldest message first. */
-    List<Lagging> lagging(UUID tenant, long minLagSeconds) {
-        return searchQueues(LAGGING, row -> new Lagging(row.getString("consumer_group"), row.getString("queue"), row.getString("partition"),
+    Listed<Lagging> lagging(UUID tenant, long minLagSeconds) {
+        return Listed.of(searchQueues(LAGGING, row -> new Lagging(row.getString("consumer_group"), row.getString("queue"), row.getString("partition"),
             row.getString("partition_id"), row.getString("lease_id"), KIND, row.getLong("unsettled"), row.getLong("time_lag"),
             WireTime.millis(Columns.instant(row, "oldest")), WireTime.millis(Columns.instant(row, "last_consumed_at"))),
-            tenant, minLagSeconds, MAX_ROWS).list();
+            tenant, minLagSeconds, MAX_ROWS + 1).list(), MAX_ROWS);
     }
 }

@@ -14,14 +14,27 @@ public interface GroupCursors {
     }
 
     /**
+     * What a seek does.
+     *
+     * @param partitions how many there are; 0 if there is no such queue or partition
+     * @param skipped unsettled messages that the group no longer gets
+     */
+    record Reach(int partitions, long skipped) {
+    }
+
+    /**
      * Moves the group's cursors on a queue, ends their leases and retries, and creates missing ones.
      *
      * @param partition null for all partitions
      * @param from they stand before the first message created at or after it; null for the end
+     * @param onlyForward whether what the group has settled from there on stays settled
      * @param ready is told of each partition where the group may get messages now
-     * @return how many partitions there are; 0 if there is no such queue or partition
      */
-    int seek(UUID tenant, String group, String queue, @Nullable String partition, @Nullable Instant from, Consumer<QueuePartition> ready);
+    Reach seek(UUID tenant, String group, String queue, @Nullable String partition, @Nullable Instant from, boolean onlyForward,
+               Consumer<QueuePartition> ready);
+
+    /** What a {@link #seek} would do now. Nothing is locked. */
+    Reach preview(UUID tenant, String group, String queue, @Nullable String partition, Instant from);
 
     /**
      * Deletes the group's cursors and returns their number.

@@ -1,9 +1,12 @@
 package dev.lockstep.group;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.lockstep.group.GroupBrowseRepository.Detail;
 import dev.lockstep.group.GroupBrowseRepository.Group;
 import dev.lockstep.group.GroupBrowseRepository.Lagging;
+import dev.lockstep.group.GroupCursors.Reach;
 import dev.lockstep.group.GroupService.Deleted;
+import dev.lockstep.group.GroupService.Preview;
 import dev.lockstep.group.PositionRepository.Position;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.audit.Audited;
@@ -20,6 +23,7 @@ import dev.lockstep.platform.json.KnownNames;
 import dev.lockstep.platform.json.RequestReader;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.rest.ErrorResponse;
+import dev.lockstep.platform.rest.Listed;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.security.CurrentCaller;
@@ -42,6 +46,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -63,6 +68,7 @@ import java.util.function.Supplier;
 public class GroupResource {
     private static final long DEFAULT_MIN_LAG_SECONDS = 3600;
     private static final KnownNames SEEK_FIELDS = KnownNames.of("field of a seek", "toEnd", "timestamp")
+        .and("dryRun", "onlyForward", "maxSkipped")
         .advising("the path names it: …/partitions/{partition}/seek", "partition", "partitionName");
 
     @Inject
@@ -106,7 +112,8 @@ public class GroupResource {
 
     /** @param targetTimestamp null for the end */
     record Sought(boolean success, String consumerGroup, String queueName, String partitionName, boolean seekToEnd, String targetTimestamp,
-                  int partitionsUpdated, boolean updated) {
+                  int partitionsUpdated, boolean updated, long skipped, @JsonInclude(JsonInclude.Include.NON_NULL) Boolean dryRun,
+                  @JsonInclude(JsonInclude.Include.NON_NULL) String countedAt) {
     }
 
     record SeekRefused(boolean success, String error, String code) {
@@ -126,20 +133,22 @@ public class GroupResource {
 
     @GET
     @QueueFrom(Source.NOWHERE)
-    public List<Group> list() {
+    public Response list() {
         Caller asking = caller.get();
         matches.catchUp(asking.tenant(), null);
-        return transactions.call(() -> browse.list(asking.tenant()));
+        Listed<Group> groups = transactions.call(() -> browse.list(asking.tenant()));
+        return groups.responseWith(groups.rows());
     }
 
     @GET
     @Path("lagging")
     @QueueFrom(Source.NOWHERE)
-    public List<Lagging> lagging(@QueryParam("minLagSeconds") String minLagSeconds) {
+    public Response lagging(@QueryParam("minLagSeconds") String minLagSeconds) {
         Caller asking = caller.get();
         long seconds = minLag(minLagSeconds);
         matches.catchUp(asking.tenant(), null);
-        return transactions.call(() -> browse.lagging(asking.tenant(), seconds));
+        Listed<Lagging> lagging = transactions.call(() -> browse.lagging(asking.tenant(), seconds));
+        return lagging.responseWith(lagging.rows());
     }
 
     static long minLag(String seconds) {
@@ -157,8 +166,10 @@ public class GroupResource {
         Caller asking = caller.get();
         String name = Names.ofSegment(group);
         matches.catchUp(asking.tenant(), null);
-        Map<String, Detail> byQueue = transactions.call(() -> browse.detail(asking.tenant(), name));
-        return byQueue.isEmpty() ? ErrorResponse.of(ErrorCode.NOT_FOUND, "Consumer group not found") : Response.ok(byQueue).build();
+        Listed<Map.Entry<String, Detail>> listed = transactions.call(() -> browse.detail(asking.tenant(), name));
+        Map<String, Detail> byQueue = new LinkedHashMap<>();
+        listed.rows().forEach(queue -> byQueue.put(queue.getKey(), queue.getValue()));
+        return byQueue.isEmpty() ? ErrorResponse.of(ErrorCode.NOT_FOUND, "Consumer group not found") : listed.responseWith(byQueue);
     }
 
     @GET
@@ -220,7 +231,7 @@ public class GroupResource {
     @QueueFrom(Source.PATH)
     public Response seekQueue(@Encoded @PathParam("group") String group, @Encoded @PathParam("queue") String queue,
                               @QueryParam("toEnd") String toEnd, @QueryParam("timestamp") String timestamp, byte[] body) {
-        return seek(Names.ofSegment(group), Names.ofSegment(queue), null, () -> seekTarget(toEnd, timestamp, body));
+        return seek(Names.ofSegment(group), Names.ofSegment(queue), null, body, () -> seekTarget(toEnd, timestamp, body));
     }
 
     @POST
@@ -232,25 +243,38 @@ public class GroupResource {
     public Response seekPartition(@Encoded @PathParam("group") String group, @Encoded @PathParam("queue") String queue,
                                   @Encoded @PathParam("partition") String partition, @QueryParam("toEnd") String toEnd,
                                   @QueryParam("timestamp") String timestamp, byte[] body) {
-        return seek(Names.ofSegment(group), Names.ofSegment(queue), Names.ofSegment(partition), () -> seekTarget(toEnd, timestamp, body));
+        return seek(Names.ofSegment(group), Names.ofSegment(queue), Names.ofSegment(partition), body,
+            () -> seekTarget(toEnd, timestamp, body));
     }
 
-    private Response seek(String group, String queue, String partition, Supplier<Instant> target) {
+    private Response seek(String group, String queue, String partition, byte[] body, Supplier<Instant> target) {
         Instant from;
+        SeekOptions options;
         try {
             requireNames(group, queue, partition);
             from = target.get();
+            options = isBlank(body) ? SeekOptions.NONE : SeekOptions.of(JsonBody.parse(body, 1, ErrorCode.BAD_REQUEST));
         } catch (LimitRefusal refusal) {
             throw refusal;
         } catch (Refusal refusal) {
             return ErrorResponse.response(refusal.code(), new SeekRefused(false, refusal.getMessage(), refusal.code().wireName()));
         }
-        int partitions = transactions.callLong(() -> service.seek(caller.get(), group, queue, partition, from));
-        if (partitions == 0) {
-            String error = partition == null ? "Queue not found or has no partitions" : "Partition not found";
-            return ErrorResponse.response(ErrorCode.NOT_FOUND, new SeekNotFound(false, error, ErrorCode.NOT_FOUND.wireName(), group, queue, 0));
+        if (options.dryRun()) {
+            matches.catchUp(caller.get().tenant(), queue);
+            Preview preview = transactions.callLong(() -> service.preview(caller.get(), group, queue, partition, from));
+            return preview.reach().partitions() == 0 ? notFound(group, queue, partition)
+                : Response.ok(new Sought(true, group, queue, partition, from == null, WireTime.micros(preview.from()), 0, false,
+                    preview.reach().skipped(), true, WireTime.micros(preview.countedAt()))).build();
         }
-        return Response.ok(new Sought(true, group, queue, partition, from == null, WireTime.micros(from), partitions, true)).build();
+        Reach reach = transactions.callLong(() -> service.seek(caller.get(), group, queue, partition, from, options));
+        return reach.partitions() == 0 ? notFound(group, queue, partition)
+            : Response.ok(new Sought(true, group, queue, partition, from == null, WireTime.micros(from), reach.partitions(), true,
+                reach.skipped(), null, null)).build();
+    }
+
+    private static Response notFound(String group, String queue, String partition) {
+        String error = partition == null ? "Queue not found or has no partitions" : "Partition not found";
+        return ErrorResponse.response(ErrorCode.NOT_FOUND, new SeekNotFound(false, error, ErrorCode.NOT_FOUND.wireName(), group, queue, 0));
     }
 
     static void requireNames(String group, String queue, String partition) {

@@ -1,6 +1,9 @@
 package dev.lockstep.group;
 
 import dev.lockstep.group.GroupCursors.QueuePartition;
+import dev.lockstep.group.GroupCursors.Reach;
+import dev.lockstep.platform.error.ErrorCode;
+import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.wake.AfterCommit;
 import dev.lockstep.platform.wake.GroupDeleted;
@@ -43,13 +46,32 @@ public class GroupService {
      *
      * @param partition null for all partitions
      * @param from the group continues with the first message created at or after this instant; null for the end
-     * @return how many partitions; 0 if there is no such queue or partition
+     * @throws Refusal conflict if it would skip more than the options allow
      */
-    public int seek(Caller caller, String group, String queue, String partition, Instant from) {
+    public Reach seek(Caller caller, String group, String queue, String partition, Instant from, SeekOptions options) {
         ReadyPartitions ready = new ReadyPartitions(caller.tenant());
-        int partitions = positions.seek(caller.tenant(), group, queue, partition, from, addingTo(ready, group));
+        Reach reach = positions.seek(caller.tenant(), group, queue, partition, from, options.onlyForward(), addingTo(ready, group));
+        if (reach.skipped() > options.maxSkipped()) {
+            throw new Refusal(ErrorCode.CONFLICT, "the seek would skip %d messages, and at most %d were confirmed; nothing has changed"
+                .formatted(reach.skipped(), options.maxSkipped()));
+        }
         afterCommit.fire(ready.events());
-        return partitions;
+        return reach;
+    }
+
+    /**
+     * What a seek would do to the messages that were created before {@code countedAt}.
+     *
+     * @param from the target, or {@code countedAt} if that is earlier
+     */
+    public record Preview(Instant countedAt, Instant from, Reach reach) {
+    }
+
+    /** Counts for a {@link #seek}, and changes nothing. */
+    public Preview preview(Caller caller, String group, String queue, String partition, Instant target) {
+        Instant now = groups.now();
+        Instant from = target == null || target.isAfter(now) ? now : target;
+        return new Preview(now, from, positions.preview(caller.tenant(), group, queue, partition, from));
     }
 
     /**

@@ -11,23 +11,32 @@ import org.jspecify.annotations.Nullable;
 /**
  * The column {@code detail} of an entry. The count comes first, because the request may be cut off.
  *
- * @param count how many jobs, messages or dead letters the call has cancelled, deleted or replayed
+ * @param count how many things the call has cancelled, deleted, replayed, skipped or saved
  * @param request its query and body; empty without them
  */
 @NullMarked
 record AuditDetail(OptionalLong count, String request) {
     /** The fields in which responses count. */
-    private static final List<String> COUNTS = List.of("cancelled", "purged", "deleted", "done");
+    private static final List<String> COUNTS = List.of("cancelled", "purged", "deleted", "done", "skipped");
     /** No query and no JSON begins like this. */
     private static final Pattern COUNT = Pattern.compile("count=([0-9]{1,18}) ?");
 
     static AuditDetail of(String request, JsonNode response) {
         if (response.has("outcome") || response.has("found")) {
-            boolean hasChangedJob = "cancelled".equals(response.path("outcome").textValue()) || response.path("found").booleanValue();
-            return new AuditDetail(OptionalLong.of(hasChangedJob ? 1 : 0), request);
+            return ofOne("cancelled".equals(response.path("outcome").textValue()) || response.path("found").booleanValue(), request);
+        }
+        if (response.has("applied") || response.has("kvReason")) {
+            return ofOne(response.path("applied").booleanValue(), request);
+        }
+        if (response.has("timerKey")) {
+            return ofOne(!"absent".equals(response.path("status").textValue()), request);
         }
         return new AuditDetail(COUNTS.stream().map(response::path).filter(JsonNode::isIntegralNumber).mapToLong(JsonNode::longValue)
             .findFirst(), request);
+    }
+
+    private static AuditDetail ofOne(boolean hasChanged, String request) {
+        return new AuditDetail(OptionalLong.of(hasChanged ? 1 : 0), request);
     }
 
     static AuditDetail ofColumn(@Nullable String stored) {
