@@ -14,6 +14,7 @@ import dev.lockstep.platform.database.Conditions;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.RowReader;
 import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.rest.Listed;
 import dev.lockstep.queue.Queue;
 import dev.lockstep.queue.QueueFilter;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -68,10 +69,11 @@ public class BacklogRepository extends PipelineRepository {
             where (u.id in (select unnest(array(
                 select id from lockstep.partition where queue_id = (select queue_id from chosen_queue) order by name limit %d)))) is true
         )
-        select l.name, l.pending, l.processing, t.all_pending, t.all_processing, t.partitions_pending, t.partitions_ready,
+        select l.name, l.pending, l.processing, t.all_pending, t.all_processing, t.partitions_pending, t.partitions_ready, t.all_partitions,
                coalesce((select g.conflation from lockstep.consumer_group g join chosen c on c.name = g.name
                          where g.queue_id = (select queue_id from part limit 1)), false) as conflation
         from (select sum(pending)::bigint as all_pending, sum(processing)::bigint as all_processing,
+                     sum(partitions)::bigint as all_partitions,
                      sum(partitions) filter (where pending > 0)::bigint as partitions_pending,
                      sum(partitions) filter (where pending > processing)::bigint as partitions_ready
               from depth) t
@@ -177,8 +179,9 @@ public class BacklogRepository extends PipelineRepository {
             long pending = row.getLong("pending");
             long processing = row.getLong("processing");
             partitions.add(new PartitionDepth(row.getString("name"), pending, processing, pending - processing));
-            return Depth.of(queue.name(), group, row.getLong("all_pending"), row.getLong("all_processing"),
+            Depth depth = Depth.of(queue.name(), group, row.getLong("all_pending"), row.getLong("all_processing"),
                 row.getLong("partitions_pending"), row.getLong("partitions_ready"), row.getBoolean("conflation"), partitions);
+            return row.getLong("all_partitions") > MAX_PARTITIONS ? depth.cut() : depth;
         };
         Rows<Depth> rows = group == null ? search(DEPTH_OF_SLOWEST, reader, queue.id(), MAX_PARTITIONS)
             : search(DEPTH_OF_GROUP, reader, queue.id(), group, MAX_PARTITIONS);
@@ -212,15 +215,15 @@ public class BacklogRepository extends PipelineRepository {
     }
 
     /** Each group that lags on a queue, the one with the oldest message first. */
-    public List<QueueLag> lags(UUID tenant, QueueFilter filter) {
+    public Listed<QueueLag> lags(UUID tenant, QueueFilter filter) {
         Conditions asked = filter.conditions();
         String backlog = Cohorts.of(partitions(asked)).forAges();
-        return searchQueues(backlog + LAGS, row -> new QueueLag(row.getString("queue"), row.getString("namespace"),
+        return Listed.of(searchQueues(backlog + LAGS, row -> new QueueLag(row.getString("queue"), row.getString("namespace"),
             row.getString("task"), row.getString("consumer_group"), row.getLong("partitions"), row.getLong("messages"),
-            row.getLong("avg_ms"), row.getLong("max_ms")), asked.between(List.of(tenant), MAX_LAGS)).list();
+            row.getLong("avg_ms"), row.getLong("max_ms")), asked.between(List.of(tenant), MAX_LAGS + 1)).list(), MAX_LAGS);
     }
 
-    private static String partitions(Conditions ofQueue) {
+    static String partitions(Conditions ofQueue) {
         return "p.queue_id in (select q.id from lockstep.queue q where q.tenant = ?" + ofQueue.sql() + ")";
     }
 }

@@ -18,15 +18,20 @@ import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.json.WireTime;
+import dev.lockstep.platform.rest.Listed;
 import dev.lockstep.platform.rest.Page;
 import dev.lockstep.queue.Queue;
+import dev.lockstep.queue.QueueFilter;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.persistence.TypedQuery;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -44,26 +49,31 @@ public class QueueBrowseRepository extends PipelineRepository {
     /** Bytes of a stored message: its long columns as stored (compressed), and 130 for header, other columns and two index entries. */
     private static final String BYTES = "pg_column_size(payload) + pg_column_size(transaction_id) + 130";
 
-    // a message's mean size is that of the newest four of each of eight partitions
+    /** Follows {@link Cohorts}: the partitions of each queue, added up. */
+    static final String PARTITION_SUMS = """
+        (select queue_id, sum(partitions)::bigint as partitions,
+                sum(partitions) filter (where next_offset > log_start)::bigint as non_empty, sum(stored)::bigint as total,
+                sum(%s)::bigint as unread
+         from part p group by queue_id)""".formatted(Backlog.UNREAD);
+
+    /** The mean size of a message of queue {@code q} is that of the newest four of each of eight partitions. */
+    static final String MEAN_BYTES = """
+        (select avg(m.bytes)::bigint
+         from (select p.id, p.log_start from lockstep.partition p where p.queue_id = q.id and p.next_offset > p.log_start limit 8) p
+         cross join lateral (
+             select %s as bytes from lockstep.message
+             where partition_id = p.id and message_offset >= p.log_start
+             order by message_offset desc
+             limit 4) m)""".formatted(BYTES);
+
     private static final String SUMMARIES = Cohorts.of("p.queue_id = any (?)").forSums() + BacklogRepository.SLOWEST_OF_QUEUE + """
         select q.id, coalesce(t.partitions, 0) as partitions, coalesce(t.non_empty, 0) as non_empty, coalesce(t.total, 0) as total,
-               coalesce(s.unsettled, t.unread, 0) as unsettled, coalesce(s.leased, 0) as leased, coalesce(z.bytes, 0) as bytes,
+               coalesce(s.unsettled, t.unread, 0) as unsettled, coalesce(s.leased, 0) as leased, coalesce(%s, 0) as bytes,
                (select count(*) from lockstep.dead_letter d where d.queue_id = q.id) as dead_letters
         from unnest(?) with ordinality as q (id, place)
-        left join (select queue_id, sum(partitions)::bigint as partitions,
-                          sum(partitions) filter (where next_offset > log_start)::bigint as non_empty, sum(stored)::bigint as total,
-                          sum(%s)::bigint as unread
-                   from part p group by queue_id) t on t.queue_id = q.id
+        left join %s t on t.queue_id = q.id
         left join slowest s on s.queue_id = q.id
-        cross join lateral (
-            select avg(m.bytes)::bigint as bytes
-            from (select p.id, p.log_start from lockstep.partition p where p.queue_id = q.id and p.next_offset > p.log_start limit 8) p
-            cross join lateral (
-                select %s as bytes from lockstep.message
-                where partition_id = p.id and message_offset >= p.log_start
-                order by message_offset desc
-                limit 4) m) z
-        order by q.place""".formatted(Backlog.UNREAD, BYTES);
+        order by q.place""".formatted(MEAN_BYTES, PARTITION_SUMS);
 
     /** Joins the first and the last message of partition {@code p}, with their sizes. */
     private static final String FIRST_AND_LAST = """
@@ -122,16 +132,19 @@ public class QueueBrowseRepository extends PipelineRepository {
         return find(tenant, name).orElseThrow(() -> new Refusal(ErrorCode.NOT_FOUND, "Queue not found"));
     }
 
-    /** All queues of the tenant, up to {@value #MAX_QUEUES}, in name order. */
-    public List<QueueSummary> summaries(UUID tenant) {
-        return summaries(tenant, new Page(MAX_QUEUES, 0));
-    }
-
-    /** A page of the tenant's queues, in name order. */
-    public List<QueueSummary> summaries(UUID tenant, Page page) {
-        return summaries(entities.createQuery("select q from Queue q where q.tenant = :tenant order by q.name", Queue.class)
-            .setParameter("tenant", tenant)
-            .setFirstResult((int) Math.min(page.offset(), Integer.MAX_VALUE)).setMaxResults((int) page.limit()).getResultList());
+    /** A page of the filter's queues, in name order. */
+    public Listed<QueueSummary> summaries(UUID tenant, QueueFilter filter, Page page) {
+        Map<String, String> asked = new TreeMap<>();
+        asked.put("name", filter.queue());
+        asked.put("namespace", filter.namespace());
+        asked.put("task", filter.task());
+        asked.values().removeIf(Objects::isNull);
+        TypedQuery<Queue> query = entities.createQuery("select q from Queue q where q.tenant = :tenant"
+            + asked.keySet().stream().map(" and q.%1$s = :%1$s"::formatted).collect(Collectors.joining()) + " order by q.name", Queue.class);
+        asked.forEach(query::setParameter);
+        Listed<Queue> queues = Listed.of(query.setParameter("tenant", tenant)
+            .setFirstResult((int) Math.min(page.offset(), Integer.MAX_VALUE)).setMaxResults((int) page.limit() + 1).getResultList(), page.limit());
+        return new Listed<>(summaries(queues.rows()), queues.truncated());
     }
 
     private List<QueueSummary> summaries(List<Queue> queues) {
@@ -141,7 +154,7 @@ public class QueueBrowseRepository extends PipelineRepository {
             row.getLong("non_empty"), counts(row), row.getLong("bytes")), ids, ids).list();
     }
 
-    private static QueueCounts counts(ResultSet row) throws SQLException {
+    static QueueCounts counts(ResultSet row) throws SQLException {
         return QueueCounts.of(row.getLong("total"), row.getLong("unsettled"), row.getLong("leased"), row.getLong("dead_letters"));
     }
 
@@ -161,9 +174,10 @@ public class QueueBrowseRepository extends PipelineRepository {
     }
 
     /** A page of the tenant's queues, with nothing but the numbers of their partitions. */
-    List<QueueOutline> lanes(UUID tenant, Page page) {
-        return search(LANES, row -> new QueueOutline(Columns.uuid(row, "public_id"), row.getString("name"),
-            row.getString("name"), row.getLong("partitions"), micros(row, "created_at")), tenant, page.limit(), page.offset()).list();
+    Listed<QueueOutline> lanes(UUID tenant, Page page) {
+        return Listed.of(search(LANES, row -> new QueueOutline(Columns.uuid(row, "public_id"), row.getString("name"),
+            row.getString("name"), row.getLong("partitions"), micros(row, "created_at")), tenant, page.limit() + 1, page.offset()).list(),
+            page.limit());
     }
 
     Sizes sizes(Queue queue) {

@@ -9,14 +9,7 @@ package dev.lockstep.browse;
  * @param deadLetter dead letters; they stay when their messages are removed
  */
 public record QueueCounts(long total, long pending, long processing, long completed, long deadLetter) {
-    public static final QueueCounts NONE = new QueueCounts(0, 0, 0, 0, 0);
-
     public static QueueCounts of(long total, long unsettled, long leased, long deadLetters) {
         return new QueueCounts(total, unsettled - leased, leased, total - unsettled, deadLetters);
-    }
-
-    QueueCounts plus(QueueCounts other) {
-        return new QueueCounts(total + other.total, pending + other.pending, processing + other.processing,
-            completed + other.completed, deadLetter + other.deadLetter);
     }
 }

@@ -19,6 +19,7 @@ import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.input.Booleans;
 import dev.lockstep.platform.input.Destructive;
+import dev.lockstep.platform.rest.Listed;
 import dev.lockstep.platform.rest.Page;
 import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
@@ -27,6 +28,7 @@ import dev.lockstep.platform.security.QueueFrom;
 import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import dev.lockstep.platform.security.Right;
+import dev.lockstep.queue.QueueFilter;
 import dev.lockstep.retention.QueueDeletionService;
 import dev.lockstep.step.Ack;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -75,11 +77,11 @@ public class QueueResource {
     private MatchCountJob matches;
 
     /** A tenant's queues, and what else it stores. */
-    public record QueueList(List<QueueSummary> queues, @JsonUnwrapped Usage usage) {
+    public record QueueList(List<QueueSummary> queues, @JsonUnwrapped Usage usage, boolean truncated) {
     }
 
     /** The queues without their statistics, for clients that only ask which queues there are. */
-    public record Lanes(List<QueueOutline> queues, String stats) {
+    public record Lanes(List<QueueOutline> queues, String stats, boolean truncated) {
     }
 
     /** What a deletion found. A missing queue is not an error. */
@@ -96,8 +98,14 @@ public class QueueResource {
     public Object list(@QueryParam("stats") String stats, @QueryParam("limit") String limit, @QueryParam("offset") String offset) {
         UUID tenant = caller.get().tenant();
         Page page = Page.of(limit, offset, QueueBrowseRepository.MAX_QUEUES, QueueBrowseRepository.MAX_QUEUES);
-        return transactions.call(() -> LANES.equals(stats) ? new Lanes(queues.lanes(tenant, page), LANES)
-            : new QueueList(queues.summaries(tenant, page), queues.usage(tenant)));
+        if (LANES.equals(stats)) {
+            Listed<QueueOutline> lanes = transactions.call(() -> queues.lanes(tenant, page));
+            return new Lanes(lanes.rows(), LANES, lanes.truncated());
+        }
+        return transactions.call(() -> {
+            Listed<QueueSummary> listed = queues.summaries(tenant, QueueFilter.ALL, page);
+            return new QueueList(listed.rows(), queues.usage(tenant), listed.truncated());
+        });
     }
 
     @GET

@@ -2,9 +2,7 @@ package dev.lockstep.browse;
 
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.queue.Queue;
-import dev.lockstep.queue.QueueFilter;
 import dev.lockstep.queue.QueueOptions;
-import java.util.Collection;
 import java.util.UUID;
 
 /**
@@ -25,13 +23,5 @@ public record QueueSummary(UUID id, String name, String queue, String namespace,
         return new QueueSummary(queue.publicId(), queue.name(), queue.name(), queue.namespace(), queue.task(), STORAGE, partitions,
             new Segments(nonEmptyPartitions, messages.total()), messages, messages.total() * meanBytes, queue.options(),
             WireTime.micros(queue.createdAt()));
-    }
-
-    public static QueueCounts sum(Collection<QueueSummary> queues) {
-        return queues.stream().map(QueueSummary::messages).reduce(QueueCounts.NONE, QueueCounts::plus);
-    }
-
-    public boolean isIn(QueueFilter filter) {
-        return filter.includes(name, namespace, task);
     }
 }

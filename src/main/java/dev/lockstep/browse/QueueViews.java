@@ -87,11 +87,18 @@ public final class QueueViews {
      */
     public record Depth(String queue, @Nullable String group, long pending, long processing, long ready, long partitionsPending,
             long partitionsReady, boolean conflation, long effectivePending, long effectiveReady, List<PartitionDepth> partitions,
-            long delayed, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean filtered) {
+            long delayed, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean filtered,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean truncated) {
         /** The same with the messages that wait for their delay, which no other number includes, and the mark of a filtered group. */
         public Depth with(long delayedMessages, boolean isFiltered) {
             return new Depth(queue, group, pending, processing, ready, partitionsPending, partitionsReady, conflation, effectivePending,
-                effectiveReady, partitions, delayedMessages, isFiltered);
+                effectiveReady, partitions, delayedMessages, isFiltered, truncated);
+        }
+
+        /** The same with the mark that {@code partitions} leaves some out. The sums include them. */
+        Depth cut() {
+            return new Depth(queue, group, pending, processing, ready, partitionsPending, partitionsReady, conflation, effectivePending,
+                effectiveReady, partitions, delayed, filtered, true);
         }
 
         public static Depth of(String queue, @Nullable String group, long pending, long processing, long partitionsPending,
@@ -99,7 +106,7 @@ public final class QueueViews {
                         boolean conflation, List<PartitionDepth> partitions) {
             long ready = pending - processing;
             return new Depth(queue, group, pending, processing, ready, partitionsPending, partitionsReady, conflation,
-                conflation ? partitionsPending : pending, conflation ? partitionsReady : ready, partitions, 0, false);
+                conflation ? partitionsPending : pending, conflation ? partitionsReady : ready, partitions, 0, false, false);
         }
     }
 

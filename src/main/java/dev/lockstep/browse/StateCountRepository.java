@@ -5,6 +5,7 @@ import dev.lockstep.group.Cohorts;
 import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
+import dev.lockstep.platform.rest.Listed;
 import dev.lockstep.platform.security.QuotesValues;
 import dev.lockstep.queue.Queue;
 import dev.lockstep.step.Ack;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class StateCountRepository extends PipelineRepository {
     private static final int MAX_COUNTED = DelayedBrowseRepository.MAX_COUNTED;
+    private static final int MAX_GROUPS = 1000;
 
     /** A queue without groups gets a row without a name, which has all its messages. */
     private static final String GROUPS = Cohorts.of(Backlog.OF_QUEUE).forSums() + """
@@ -33,7 +35,7 @@ public class StateCountRepository extends PipelineRepository {
         full join (select * from lockstep.consumer_group where queue_id = ?) g on g.name = b.consumer_group
         right join (select sum(%s)::bigint as unread from part p) t on true
         order by 1
-        limit 1000""".formatted(Backlog.UNREAD);
+        limit %d""".formatted(Backlog.UNREAD, MAX_GROUPS + 1);
 
     private static final String DEAD = """
         select consumer_group, count(*) as dead
@@ -51,9 +53,10 @@ public class StateCountRepository extends PipelineRepository {
      * @param maxCounted delayed messages and dead letters are counted up to this number
      * @param exact false while filters have not judged all messages. Until then those count as waiting
      * @param unread whether nobody has read the queue. Then the one group stands for the first pop without a group
+     * @param truncated whether the queue has more groups
      */
     public record QueueStates(String queue, long delayed, long dead, int maxCounted, boolean exact, boolean unread,
-        List<GroupStates> groups) {
+        List<GroupStates> groups, boolean truncated) {
     }
 
     /**
@@ -77,8 +80,9 @@ public class StateCountRepository extends PipelineRepository {
         Rows<GroupRow> groups = pipeline.query(GROUPS, row -> group(row, dead), queue.id(), queue.id());
         Rows<Long> delayed = pipeline.query(DELAYED, row -> row.getLong("delayed"), queue.id());
         run(pipeline);
+        Listed<GroupStates> listed = Listed.of(groups.list().stream().map(GroupRow::states).toList(), MAX_GROUPS);
         return new QueueStates(queue.name(), delayed.first().orElse(0L), dead.values().stream().mapToLong(Long::longValue).sum(),
-            MAX_COUNTED, exact, !groups.list().get(0).exists(), groups.list().stream().map(GroupRow::states).toList());
+            MAX_COUNTED, exact, !groups.list().get(0).exists(), listed.rows(), listed.truncated());
     }
 
     private static GroupRow group(ResultSet row, Map<String, Long> dead) throws SQLException {

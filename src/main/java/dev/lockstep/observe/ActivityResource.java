@@ -3,7 +3,8 @@ package dev.lockstep.observe;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.lockstep.browse.QueueBrowseRepository;
 import dev.lockstep.browse.QueueCounts;
-import dev.lockstep.browse.QueueSummary;
+import dev.lockstep.browse.QueueSumRepository;
+import dev.lockstep.browse.QueueSumRepository.Labelled;
 import dev.lockstep.deadletter.DeadLetterRepository;
 import dev.lockstep.observe.SampleRepository.Bucket;
 import dev.lockstep.observe.SampleRepository.Growth;
@@ -12,6 +13,7 @@ import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.json.WireTime;
+import dev.lockstep.platform.rest.Listed;
 import dev.lockstep.platform.rest.Window;
 import dev.lockstep.platform.rest.Window.TimeRange;
 import dev.lockstep.platform.security.AccessLevel;
@@ -20,6 +22,7 @@ import dev.lockstep.platform.security.QueueFrom;
 import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
 import dev.lockstep.queue.QueueFilter;
+import dev.lockstep.queue.QueueLabel;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
@@ -32,9 +35,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Collectors;
 
 /** The part of {@code /api/v1/analytics} that shows what happened to messages over time (contract section F.4). */
 @Path("/api/v1/analytics")
@@ -48,7 +49,7 @@ public class ActivityResource {
     @Inject
     private SampleRepository samples;
     @Inject
-    private QueueBrowseRepository queues;
+    private QueueSumRepository sums;
     @Inject
     private LoadRepository load;
     @Inject
@@ -64,7 +65,7 @@ public class ActivityResource {
      * @param series over all queues asked for; buckets in which nothing happened are left out
      * @param queues each over the whole window, the busiest first
      */
-    public record QueueOps(TimeRange timeRange, int bucketMinutes, List<OpsPoint> series, List<OpsRow> queues, Growth totals) {
+    public record QueueOps(TimeRange timeRange, int bucketMinutes, List<OpsPoint> series, List<OpsRow> queues, Growth totals, boolean truncated) {
     }
 
     public record OpsPoint(String bucket, long pushMessages, long popMessages, long removedMessages) {
@@ -94,7 +95,7 @@ public class ActivityResource {
      *
      * @param rows the busiest first
      */
-    public record Workload(TimeRange timeRange, int bucketMinutes, String groupBy, List<WorkloadRow> rows) {
+    public record Workload(TimeRange timeRange, int bucketMinutes, String groupBy, List<WorkloadRow> rows, boolean truncated) {
     }
 
     /** @param key the namespace, task or queue */
@@ -103,11 +104,10 @@ public class ActivityResource {
 
     /** @param groups named groups that read; {@code retainedBytes} is estimated */
     public record Held(long pending, long processing, long deadLetter, long retainedBytes, long partitions, long groups) {
-        static Held of(List<QueueSummary> queues, Map<String, Long> groups) {
-            QueueCounts messages = QueueSummary.sum(queues);
-            return new Held(messages.pending(), messages.processing(), messages.deadLetter(),
-                queues.stream().mapToLong(QueueSummary::retainedBytes).sum(), queues.stream().mapToLong(QueueSummary::partitions).sum(),
-                queues.stream().mapToLong(queue -> groups.getOrDefault(queue.name(), 0L)).sum());
+        static Held of(Labelled queues, long groups) {
+            QueueCounts messages = queues.sum().messages();
+            return new Held(messages.pending(), messages.processing(), messages.deadLetter(), queues.retainedBytes(),
+                queues.sum().partitions(), groups);
         }
     }
 
@@ -118,7 +118,8 @@ public class ActivityResource {
      * @param rows by namespace, task or queue when that was asked for, otherwise absent
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Retention(TimeRange timeRange, int bucketMinutes, List<RemovedPoint> series, Removed totals, List<RemovedRow> rows) {
+    public record Retention(TimeRange timeRange, int bucketMinutes, List<RemovedPoint> series, Removed totals, List<RemovedRow> rows,
+                            boolean truncated) {
     }
 
     public record RemovedPoint(String bucket, long totalMsgs) {
@@ -131,32 +132,14 @@ public class ActivityResource {
     public record RemovedRow(String key, Removed totals) {
     }
 
-    /** What the statistics of queues are summed up by. */
-    enum GroupBy {
-        NAMESPACE, TASK, QUEUE;
+    /** @throws Refusal bad_request when the text is neither a label nor absent */
+    static QueueLabel label(String groupBy, QueueLabel absent) {
+        return groupBy == null || groupBy.isEmpty() ? absent : Arrays.stream(QueueLabel.values()).filter(by -> wireName(by).equals(groupBy))
+            .findFirst().orElseThrow(() -> new Refusal(ErrorCode.BAD_REQUEST, "groupBy must be namespace, task or queue"));
+    }
 
-        /** @throws Refusal bad_request when the text is neither of them nor absent */
-        static GroupBy of(String text, GroupBy absent) {
-            return text == null || text.isEmpty() ? absent : Arrays.stream(values()).filter(by -> by.wireName().equals(text)).findFirst()
-                .orElseThrow(() -> new Refusal(ErrorCode.BAD_REQUEST, "groupBy must be namespace, task or queue"));
-        }
-
-        String wireName() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-
-        String key(String queue, String namespace, String task) {
-            return switch (this) {
-                case NAMESPACE -> namespace;
-                case TASK -> task;
-                case QUEUE -> queue;
-            };
-        }
-
-        Map<String, Growth> sum(List<QueueGrowth> queues) {
-            return queues.stream().collect(Collectors.toMap(queue -> key(queue.queue(), queue.namespace(), queue.task()),
-                QueueGrowth::growth, Growth::plus, TreeMap::new));
-        }
+    private static String wireName(QueueLabel label) {
+        return label.name().toLowerCase(Locale.ROOT);
     }
 
     @GET
@@ -170,10 +153,10 @@ public class ActivityResource {
             Window window = samples.window(filter);
             List<Bucket> series = samples.series(tenant, filter, window);
             Map<String, Long> dead = deadLetters.countByQueue(tenant, filter, window);
-            List<OpsRow> rows = samples.byQueue(tenant, filter, window, QUEUES).stream()
-                .map(row -> OpsRow.of(row, dead.getOrDefault(row.queue(), 0L))).toList();
-            return new QueueOps(window.range(), window.bucketMinutes(), series.stream().map(OpsPoint::of).toList(), rows,
-                Growth.sum(series));
+            Listed<OpsRow> listed = Listed.of(samples.byQueue(tenant, filter, window, QUEUES + 1).stream()
+                .map(row -> OpsRow.of(row, dead.getOrDefault(row.queue(), 0L))).toList(), QUEUES);
+            return new QueueOps(window.range(), window.bucketMinutes(), series.stream().map(OpsPoint::of).toList(), listed.rows(),
+                Growth.sum(series), listed.truncated());
         });
     }
 
@@ -184,23 +167,20 @@ public class ActivityResource {
                              @QueryParam("namespace") String namespace, @QueryParam("task") String task, @QueryParam("from") String from,
                              @QueryParam("to") String to) {
         QueueFilter filter = QueueFilter.of(queue, namespace, task, from, to);
-        GroupBy by = GroupBy.of(groupBy, GroupBy.NAMESPACE);
+        QueueLabel by = label(groupBy, QueueLabel.NAMESPACE);
         UUID tenant = caller.get().tenant();
         return transactions.call(() -> {
             Window window = samples.window(filter);
-            List<QueueSummary> summaries = queues.summaries(tenant).stream().filter(one -> one.isIn(filter)).toList();
-            List<QueueGrowth> growths = samples.byQueue(tenant, filter, window, QueueBrowseRepository.MAX_QUEUES);
-            return new Workload(window.range(), window.bucketMinutes(), by.wireName(),
-                workload(by, summaries, growths, load.groupsByQueue(tenant)));
+            Listed<WorkloadRow> listed = Listed.of(workload(sums.withBytes(tenant, filter, by), samples.byLabel(tenant, filter, window, by),
+                load.groups(tenant, filter, by)), QueueBrowseRepository.MAX_QUEUES);
+            return new Workload(window.range(), window.bucketMinutes(), wireName(by), listed.rows(), listed.truncated());
         });
     }
 
-    static List<WorkloadRow> workload(GroupBy by, List<QueueSummary> queues, List<QueueGrowth> growths, Map<String, Long> groups) {
-        Map<String, Growth> grown = by.sum(growths);
-        return queues.stream().collect(Collectors.groupingBy(queue -> by.key(queue.name(), queue.namespace(), queue.task())))
-            .entrySet().stream()
-            .map(part -> new WorkloadRow(part.getKey(), part.getValue().size(), grown.getOrDefault(part.getKey(), Growth.NONE),
-                Held.of(part.getValue(), groups)))
+    static List<WorkloadRow> workload(List<Labelled> held, Map<String, Growth> grown, Map<String, Long> groups) {
+        return held.stream()
+            .map(queues -> new WorkloadRow(queues.label(), queues.sum().queues(), grown.getOrDefault(queues.label(), Growth.NONE),
+                Held.of(queues, groups.getOrDefault(queues.label(), 0L))))
             .sorted(Comparator.comparingLong((WorkloadRow row) -> row.window().pushed() + row.window().consumed()).reversed()
                 .thenComparing(WorkloadRow::key))
             .toList();
@@ -213,17 +193,17 @@ public class ActivityResource {
                                @QueryParam("namespace") String namespace, @QueryParam("task") String task, @QueryParam("from") String from,
                                @QueryParam("to") String to) {
         QueueFilter filter = QueueFilter.of(queue, namespace, task, from, to);
-        GroupBy by = GroupBy.of(groupBy, null);
+        QueueLabel by = label(groupBy, null);
         UUID tenant = caller.get().tenant();
         return transactions.call(() -> {
             Window window = samples.window(filter);
             List<Bucket> series = samples.series(tenant, filter, window);
-            List<RemovedRow> rows = by == null ? null
-                : by.sum(samples.byQueue(tenant, filter, window, QueueBrowseRepository.MAX_QUEUES)).entrySet().stream()
-                    .map(sum -> new RemovedRow(sum.getKey(), new Removed(sum.getValue().removed()))).toList();
+            Map<String, Growth> grown = by == null ? Map.of() : samples.byLabel(tenant, filter, window, by);
+            Listed<RemovedRow> listed = Listed.of(grown.entrySet().stream()
+                .map(sum -> new RemovedRow(sum.getKey(), new Removed(sum.getValue().removed()))).toList(), QueueBrowseRepository.MAX_QUEUES);
             return new Retention(window.range(), window.bucketMinutes(), series.stream().filter(bucket -> bucket.growth().removed() > 0)
                 .map(bucket -> new RemovedPoint(WireTime.millis(bucket.start()), bucket.growth().removed())).toList(),
-                new Removed(Growth.sum(series).removed()), rows);
+                new Removed(Growth.sum(series).removed()), by == null ? null : listed.rows(), listed.truncated());
         });
     }
 }

@@ -6,7 +6,9 @@ import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Conditions;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.json.WireTime;
+import dev.lockstep.platform.rest.Listed;
 import dev.lockstep.queue.QueueFilter;
+import dev.lockstep.queue.QueueLabel;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -25,7 +27,9 @@ public class LoadRepository extends PipelineRepository {
                sum(greatest(c.lease_end - c.committed, o.messages))::bigint as messages,
                round(extract(epoch from clock_timestamp() - min(c.lease_acquired_at)))::bigint as held_seconds,
                min(least(c.lease_until, o.until)) as next_expiry, max(greatest(c.attempt_count, o.attempts)) as attempts,
-               sum(c.total_consumed - o.unsettled)::bigint as consumed, max(c.last_consumed_at) as consumed_at
+               sum(c.total_consumed - o.unsettled)::bigint as consumed, max(c.last_consumed_at) as consumed_at,
+               sum(count(distinct c.lease_id) + sum(o.leases)) over ()::bigint as all_leases, sum(count(*)) over ()::bigint as all_partitions,
+               sum(sum(greatest(c.lease_end - c.committed, o.messages))) over ()::bigint as all_messages
         from lockstep.queue q
         join lockstep.partition p on p.queue_id = q.id
         join lockstep.cursor c on c.partition_id = p.id and (%s or c.scanned is not null)
@@ -57,14 +61,14 @@ public class LoadRepository extends PipelineRepository {
         limit ?""".formatted(StoredMessages.count("p"));
 
     private static final String GROUPS = """
-        select q.name, count(*) as groups
+        select q.%s as label, count(*) as groups
         from lockstep.queue q
         join (select p.queue_id, c.consumer_group as name from lockstep.partition p join lockstep.cursor c on c.partition_id = p.id
               group by p.queue_id, c.consumer_group
               union
               select queue_id, name from lockstep.consumer_group) g on g.queue_id = q.id
-        where q.tenant = ? and g.name <> '__QUEUE_MODE__'
-        group by q.name""";
+        where q.tenant = ? and g.name <> '__QUEUE_MODE__'%s
+        group by 1""";
 
     /**
      * A group on a queue.
@@ -91,13 +95,22 @@ public class LoadRepository extends PipelineRepository {
                                long created24h, String oldestWriteAt, String newestWriteAt, long retained) {
     }
 
-    /** The live leases of each group on each queue, those with the most messages first. */
-    List<Worker> leases(UUID tenant, QueueFilter filter) {
+    /** The live leases of each group on each queue, those with the most messages first. The sums include those that are not listed. */
+    record Leased(Listed<Worker> workers, long leases, long partitions, long messages) {
+    }
+
+    Leased leases(UUID tenant, QueueFilter filter) {
+        record Row(Worker worker, long leases, long partitions, long messages) {
+        }
         Conditions asked = filter.conditions();
-        return searchQueues(LEASES.formatted(asked.sql()), row -> new Worker(row.getString("queue"), row.getString("consumer_group"),
-            row.getLong("leases"), row.getLong("partitions"), row.getLong("messages"), row.getLong("held_seconds"),
+        List<Row> rows = searchQueues(LEASES.formatted(asked.sql()), row -> new Row(new Worker(row.getString("queue"),
+            row.getString("consumer_group"), row.getLong("leases"), row.getLong("partitions"), row.getLong("messages"), row.getLong("held_seconds"),
             millis(row, "next_expiry"), row.getLong("attempts"), row.getLong("consumed"), millis(row, "consumed_at")),
-            asked.between(List.of(tenant), MAX_WORKERS)).list();
+            row.getLong("all_leases"), row.getLong("all_partitions"), row.getLong("all_messages")),
+            asked.between(List.of(tenant), MAX_WORKERS + 1)).list();
+        Listed<Worker> workers = Listed.of(rows.stream().map(Row::worker).toList(), MAX_WORKERS);
+        return rows.stream().findFirst().map(any -> new Leased(workers, any.leases(), any.partitions(), any.messages()))
+            .orElse(new Leased(workers, 0, 0, 0));
     }
 
     /** How many partitions of each queue are written, the queues with the most partitions first. */
@@ -109,10 +122,12 @@ public class LoadRepository extends PipelineRepository {
             asked.between(List.of(tenant), limit)).list();
     }
 
-    /** How many named groups read each queue. Queues without any are absent. */
-    Map<String, Long> groupsByQueue(UUID tenant) {
+    /** How many named groups read the queues of each label. Labels without any are absent. */
+    Map<String, Long> groups(UUID tenant, QueueFilter filter, QueueLabel label) {
+        Conditions asked = filter.conditions();
         Map<String, Long> groups = new HashMap<>();
-        searchQueues(GROUPS, row -> groups.put(row.getString("name"), row.getLong("groups")), tenant);
+        searchQueues(GROUPS.formatted(label.column(), asked.sql()), row -> groups.put(row.getString("label"), row.getLong("groups")),
+            asked.between(List.of(tenant)));
         return groups;
     }
 

@@ -2,10 +2,12 @@ package dev.lockstep.observe;
 
 import dev.lockstep.browse.BacklogRepository;
 import dev.lockstep.browse.BacklogRepository.QueueLag;
+import dev.lockstep.observe.LoadRepository.Leased;
 import dev.lockstep.observe.LoadRepository.PartitionUse;
 import dev.lockstep.observe.LoadRepository.Worker;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.json.WireTime;
+import dev.lockstep.platform.rest.Listed;
 import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
@@ -21,6 +23,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
 import java.util.Comparator;
 import java.util.List;
 
@@ -47,11 +50,11 @@ public class LoadResource {
     private Transactions transactions;
 
     /** The live leases of each group on each queue, those with the most messages first. */
-    public record Workers(String capturedAt, long leases, long messages, List<Worker> workers) {
+    public record Workers(String capturedAt, long leases, long messages, List<Worker> workers, boolean truncated) {
     }
 
     /** How many partitions of each queue are in use, the queues with the most partitions first. */
-    public record Liveness(String capturedAt, List<PartitionUse> rows) {
+    public record Liveness(String capturedAt, List<PartitionUse> rows, boolean truncated) {
     }
 
     /** The pops that wait for messages on this node. */
@@ -68,19 +71,18 @@ public class LoadResource {
     public Workers workers(@QueryParam("queue") String queue, @QueryParam("namespace") String namespace, @QueryParam("task") String task) {
         QueueFilter filter = QueueFilter.of(queue, namespace, task);
         return transactions.call(() -> {
-            List<Worker> workers = load.leases(caller.get().tenant(), filter);
-            return new Workers(now(), workers.stream().mapToLong(Worker::leases).sum(),
-                workers.stream().mapToLong(Worker::messages).sum(), workers);
+            Leased leased = load.leases(caller.get().tenant(), filter);
+            return new Workers(now(), leased.leases(), leased.messages(), leased.workers().rows(), leased.workers().truncated());
         });
     }
 
     @GET
     @Path("queue-lag")
     @QueueFrom(Source.QUERY)
-    public List<QueueLag> queueLag(@QueryParam("queue") String queue, @QueryParam("namespace") String namespace,
-                                   @QueryParam("task") String task) {
+    public Response queueLag(@QueryParam("queue") String queue, @QueryParam("namespace") String namespace, @QueryParam("task") String task) {
         QueueFilter filter = QueueFilter.of(queue, namespace, task);
-        return transactions.call(() -> backlogs.lags(caller.get().tenant(), filter));
+        Listed<QueueLag> lags = transactions.call(() -> backlogs.lags(caller.get().tenant(), filter));
+        return lags.responseWith(lags.rows());
     }
 
     @GET
@@ -90,7 +92,10 @@ public class LoadResource {
                              @QueryParam("limit") String limit) {
         QueueFilter filter = QueueFilter.of(queue, namespace, task);
         long atMost = Parameters.limit(limit, QUEUES, MAX_QUEUES);
-        return transactions.call(() -> new Liveness(now(), load.partitionUse(caller.get().tenant(), filter, atMost)));
+        return transactions.call(() -> {
+            Listed<PartitionUse> listed = Listed.of(load.partitionUse(caller.get().tenant(), filter, atMost + 1), atMost);
+            return new Liveness(now(), listed.rows(), listed.truncated());
+        });
     }
 
     @GET

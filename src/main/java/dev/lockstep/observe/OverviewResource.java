@@ -2,9 +2,10 @@ package dev.lockstep.observe;
 
 import dev.lockstep.browse.BacklogRepository;
 import dev.lockstep.browse.BacklogRepository.Lag;
-import dev.lockstep.browse.QueueBrowseRepository;
 import dev.lockstep.browse.QueueCounts;
-import dev.lockstep.browse.QueueSummary;
+import dev.lockstep.browse.QueueSumRepository;
+import dev.lockstep.browse.QueueSumRepository.Labelled;
+import dev.lockstep.browse.QueueSumRepository.Total;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.json.WireTime;
 import dev.lockstep.platform.security.AccessLevel;
@@ -12,6 +13,8 @@ import dev.lockstep.platform.security.CurrentCaller;
 import dev.lockstep.platform.security.QueueFrom;
 import dev.lockstep.platform.security.QueueFrom.Source;
 import dev.lockstep.platform.security.RequiredLevel;
+import dev.lockstep.queue.QueueFilter;
+import dev.lockstep.queue.QueueLabel;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
@@ -20,11 +23,8 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What {@code /api/v1/resources} shows over all queues (contract section F.3). */
 @Path("/api/v1/resources")
@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
 @QueueFrom(Source.NOWHERE)
 public class OverviewResource {
     @Inject
-    private QueueBrowseRepository queues;
+    private QueueSumRepository sums;
     @Inject
     private BacklogRepository backlogs;
     @Inject
@@ -52,9 +52,8 @@ public class OverviewResource {
      */
     public record Overview(long queues, long partitions, long namespaces, long tasks, QueueCounts messages, Lag lag, String timestamp,
                            long statsAge) {
-        static Overview of(List<QueueSummary> queues, Lag lag, Instant now) {
-            return new Overview(queues.size(), queues.stream().mapToLong(QueueSummary::partitions).sum(),
-                byLabel(queues, QueueSummary::namespace).size(), byLabel(queues, QueueSummary::task).size(), QueueSummary.sum(queues), lag,
+        static Overview of(Total total, Lag lag, Instant now) {
+            return new Overview(total.sum().queues(), total.sum().partitions(), total.namespaces(), total.tasks(), total.sum().messages(), lag,
                 WireTime.millis(now), 0);
         }
     }
@@ -64,9 +63,8 @@ public class OverviewResource {
     }
 
     public record Namespace(String namespace, long queues, long partitions, LabelledMessages messages) {
-        static Namespace of(String name, List<QueueSummary> queues) {
-            return new Namespace(name, queues.size(), queues.stream().mapToLong(QueueSummary::partitions).sum(),
-                LabelledMessages.of(queues));
+        static Namespace of(Labelled queues) {
+            return new Namespace(queues.label(), queues.sum().queues(), queues.sum().partitions(), LabelledMessages.of(queues.sum().messages()));
         }
     }
 
@@ -75,15 +73,14 @@ public class OverviewResource {
     }
 
     public record Task(String task, long queues, long partitions, LabelledMessages messages) {
-        static Task of(String name, List<QueueSummary> queues) {
-            return new Task(name, queues.size(), queues.stream().mapToLong(QueueSummary::partitions).sum(), LabelledMessages.of(queues));
+        static Task of(Labelled queues) {
+            return new Task(queues.label(), queues.sum().queues(), queues.sum().partitions(), LabelledMessages.of(queues.sum().messages()));
         }
     }
 
     /** The messages of all queues with a namespace or task, each queue as its slowest group sees it. */
     public record LabelledMessages(long total, long pending) {
-        static LabelledMessages of(List<QueueSummary> queues) {
-            QueueCounts sum = QueueSummary.sum(queues);
+        static LabelledMessages of(QueueCounts sum) {
             return new LabelledMessages(sum.total(), sum.pending());
         }
     }
@@ -92,30 +89,24 @@ public class OverviewResource {
     @Path("overview")
     public Overview overview() {
         UUID tenant = caller.get().tenant();
-        return transactions.call(() -> Overview.of(queues.summaries(tenant), backlogs.lag(tenant), samples.now()));
+        return transactions.call(() -> Overview.of(sums.total(tenant, QueueFilter.ALL), backlogs.lag(tenant), samples.now()));
     }
 
     @GET
     @Path("namespaces")
     public Namespaces namespaces() {
-        return new Namespaces(byLabel(summaries(), QueueSummary::namespace).entrySet().stream()
-            .map(label -> Namespace.of(label.getKey(), label.getValue())).toList());
+        return new Namespaces(labelled(QueueLabel.NAMESPACE).map(Namespace::of).toList());
     }
 
     @GET
     @Path("tasks")
     public Tasks tasks() {
-        return new Tasks(byLabel(summaries(), QueueSummary::task).entrySet().stream()
-            .map(label -> Task.of(label.getKey(), label.getValue())).toList());
-    }
-
-    private List<QueueSummary> summaries() {
-        return transactions.call(() -> queues.summaries(caller.get().tenant()));
+        return new Tasks(labelled(QueueLabel.TASK).map(Task::of).toList());
     }
 
     /** Queues by namespace or task, in order; those without one are left out. */
-    static Map<String, List<QueueSummary>> byLabel(List<QueueSummary> queues, Function<QueueSummary, String> label) {
-        return queues.stream().filter(queue -> !label.apply(queue).isEmpty())
-            .collect(Collectors.groupingBy(label, TreeMap::new, Collectors.toList()));
+    private Stream<Labelled> labelled(QueueLabel label) {
+        return transactions.call(() -> sums.byLabel(caller.get().tenant(), QueueFilter.ALL, label)).stream()
+            .filter(queues -> !queues.label().isEmpty());
     }
 }

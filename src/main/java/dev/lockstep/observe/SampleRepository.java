@@ -10,6 +10,7 @@ import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.rest.Window;
 import dev.lockstep.queue.QueueFilter;
+import dev.lockstep.queue.QueueLabel;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -18,7 +19,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 /**
@@ -147,6 +150,13 @@ public class SampleRepository extends PipelineRepository {
         order by sum(pushed) + sum(consumed) + sum(removed) desc, name
         limit ?""";
 
+    private static final String BY_LABEL = """
+        select %s collate "C" as label, sum(pushed)::bigint as pushed, sum(consumed)::bigint as consumed, sum(removed)::bigint as removed
+        from step
+        where sampled_at > ?
+        group by 1
+        order by 1""";
+
     /** How many messages were pushed, settled (by each group that settled them) and removed by retention. */
     public record Growth(long pushed, long consumed, long removed) {
         static final Growth NONE = new Growth(0, 0, 0);
@@ -216,6 +226,15 @@ public class SampleRepository extends PipelineRepository {
         Conditions asked = filter.conditions();
         return searchQueues(BY_QUEUE.formatted(asked.sql()), row -> new QueueGrowth(row.getString("name"), row.getString("namespace"),
             row.getString("task"), Growth.of(row)), asked.between(List.of(tenant), bounds(window, window.from(), limit))).list();
+    }
+
+    /** The growth of all queues with each label, in the order of the labels. */
+    Map<String, Growth> byLabel(UUID tenant, QueueFilter filter, Window window, QueueLabel label) {
+        Conditions asked = filter.conditions();
+        Map<String, Growth> grown = new LinkedHashMap<>();
+        searchQueues(STEPS.formatted(asked.sql()) + BY_LABEL.formatted(label.column()), row -> grown.put(row.getString("label"), Growth.of(row)),
+            asked.between(List.of(tenant), bounds(window, window.from())));
+        return grown;
     }
 
     private static Object[] bounds(Window window, Object... more) {

@@ -2,6 +2,7 @@ package dev.lockstep.observe;
 
 import dev.lockstep.browse.QueueBrowseRepository;
 import dev.lockstep.browse.QueueCounts;
+import dev.lockstep.browse.QueueSumRepository;
 import dev.lockstep.browse.QueueSummary;
 import dev.lockstep.browse.QueueViews;
 import dev.lockstep.browse.QueueViews.DetailTotals;
@@ -11,7 +12,7 @@ import dev.lockstep.deadletter.DeadLetterRepository;
 import dev.lockstep.deadletter.DeadLetterViews.DeadLetters;
 import dev.lockstep.deadletter.DeadLetterViews.TopError;
 import dev.lockstep.deadletter.Signatures;
-import dev.lockstep.observe.LoadRepository.Worker;
+import dev.lockstep.observe.LoadRepository.Leased;
 import dev.lockstep.observe.SampleRepository.Bucket;
 import dev.lockstep.observe.SampleRepository.Growth;
 import dev.lockstep.platform.Names;
@@ -19,6 +20,7 @@ import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.json.WireTime;
+import dev.lockstep.platform.rest.Listed;
 import dev.lockstep.platform.rest.Page;
 import dev.lockstep.platform.rest.Window;
 import dev.lockstep.platform.rest.Window.TimeRange;
@@ -54,6 +56,8 @@ public class StatusResource {
     @Inject
     private QueueBrowseRepository queues;
     @Inject
+    private QueueSumRepository sums;
+    @Inject
     private SampleRepository samples;
     @Inject
     private LoadRepository load;
@@ -68,10 +72,11 @@ public class StatusResource {
      * A tenant's queues together.
      *
      * @param throughput by bucket; those in which nothing happened are left out
-     * @param messages over all queues shown
+     * @param messages over all queues of the filter
+     * @param truncated whether {@code queues} leaves some of them out
      */
     public record Status(TimeRange timeRange, int bucketMinutes, List<Throughput> throughput, List<QueueStatus> queues,
-                         QueueCounts messages, Leases leases, DeadLetters deadLetterQueue, String timestamp) {
+                         QueueCounts messages, Leases leases, DeadLetters deadLetterQueue, String timestamp, boolean truncated) {
     }
 
     /**
@@ -103,14 +108,13 @@ public class StatusResource {
 
     /** Live leases: how many, on how many partitions, and the messages under them. */
     public record Leases(long active, long partitionsWithLeases, long totalMessages) {
-        static Leases of(List<Worker> workers) {
-            return new Leases(workers.stream().mapToLong(Worker::leases).sum(), workers.stream().mapToLong(Worker::partitions).sum(),
-                workers.stream().mapToLong(Worker::messages).sum());
+        static Leases of(Leased leased) {
+            return new Leases(leased.leases(), leased.partitions(), leased.messages());
         }
     }
 
     /** The queues with what each holds. */
-    public record StatusQueues(List<QueueSummary> queues, Page pagination) {
+    public record StatusQueues(List<QueueSummary> queues, Page pagination, boolean truncated) {
     }
 
     /** One queue and its partitions. */
@@ -161,13 +165,14 @@ public class StatusResource {
         UUID tenant = caller.get().tenant();
         return transactions.call(() -> {
             Window window = samples.window(filter);
-            List<QueueSummary> summaries = queues.summaries(tenant).stream().filter(one -> one.isIn(filter)).toList();
+            Listed<QueueSummary> listed = queues.summaries(tenant, filter, new Page(QueueBrowseRepository.MAX_QUEUES, 0));
             List<TopError> errors = Signatures.signatures(deadLetters.newestFailures(tenant, filter, FAILURES)).stream()
                 .map(signature -> new TopError(signature.text(), signature.n())).toList();
             return new Status(window.range(), window.bucketMinutes(), samples.series(tenant, filter, window).stream()
                 .map(bucket -> Throughput.of(bucket, window.bucketMinutes())).toList(),
-                summaries.stream().map(QueueStatus::of).toList(), QueueSummary.sum(summaries), Leases.of(load.leases(tenant, filter)),
-                deadLetters.count(tenant, filter.queue(), errors), WireTime.millis(window.now()));
+                listed.rows().stream().map(QueueStatus::of).toList(), sums.total(tenant, filter).sum().messages(),
+                Leases.of(load.leases(tenant, filter)), deadLetters.count(tenant, filter.queue(), errors), WireTime.millis(window.now()),
+                listed.truncated());
         });
     }
 
@@ -176,7 +181,8 @@ public class StatusResource {
     @QueueFrom(Source.NOWHERE)
     public StatusQueues queues(@QueryParam("limit") String limit, @QueryParam("offset") String offset) {
         Page page = Page.of(limit, offset, QUEUES, QueueBrowseRepository.MAX_QUEUES);
-        return new StatusQueues(transactions.call(() -> queues.summaries(caller.get().tenant(), page)), page);
+        Listed<QueueSummary> listed = transactions.call(() -> queues.summaries(caller.get().tenant(), QueueFilter.ALL, page));
+        return new StatusQueues(listed.rows(), page, listed.truncated());
     }
 
     @GET

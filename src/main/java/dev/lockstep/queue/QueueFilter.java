@@ -6,6 +6,8 @@ import java.time.Instant;
 
 /** Which queues, and which time, statistics are asked for; null = all queues, and the last hour. */
 public record QueueFilter(String queue, String namespace, String task, Instant from, Instant to) {
+    public static final QueueFilter ALL = new QueueFilter(null, null, null, null, null);
+
     /** @throws dev.lockstep.platform.error.Refusal bad_request when an instant is invalid, or a name contains a NUL */
     public static QueueFilter of(String queue, String namespace, String task, String from, String to) {
         return new QueueFilter(Parameters.name(queue), Parameters.name(namespace), Parameters.name(task), Parameters.instant("from", from),
@@ -15,14 +17,6 @@ public record QueueFilter(String queue, String namespace, String task, Instant f
     /** For statistics of now. */
     public static QueueFilter of(String queue, String namespace, String task) {
         return of(queue, namespace, task, null, null);
-    }
-
-    public boolean includes(String name, String itsNamespace, String itsTask) {
-        return matches(queue, name) && matches(namespace, itsNamespace) && matches(task, itsTask);
-    }
-
-    private static boolean matches(String asked, String name) {
-        return asked == null || asked.equals(name);
     }
 
     /** The conditions on queue {@code q}. */

@@ -7,9 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.lockstep.browse.BacklogRepository.Lag;
 import dev.lockstep.browse.BacklogRepository.Spread;
 import dev.lockstep.browse.QueueCounts;
-import dev.lockstep.browse.QueueSummary;
+import dev.lockstep.browse.QueueSumRepository.Labelled;
+import dev.lockstep.browse.QueueSumRepository.Sum;
+import dev.lockstep.browse.QueueSumRepository.Total;
 import dev.lockstep.browse.QueueViews.Depth;
-import dev.lockstep.observe.ActivityResource.GroupBy;
 import dev.lockstep.observe.ActivityResource.Held;
 import dev.lockstep.observe.ActivityResource.WorkloadRow;
 import dev.lockstep.observe.OverviewResource.LabelledMessages;
@@ -17,10 +18,10 @@ import dev.lockstep.observe.OverviewResource.Namespace;
 import dev.lockstep.observe.OverviewResource.Overview;
 import dev.lockstep.observe.SampleRepository.Bucket;
 import dev.lockstep.observe.SampleRepository.Growth;
-import dev.lockstep.observe.SampleRepository.QueueGrowth;
 import dev.lockstep.observe.StatusResource.Throughput;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.rest.Window;
+import dev.lockstep.queue.QueueLabel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,14 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class StatisticsTest {
     private static final Instant NOW = Instant.parse("2026-01-02T12:00:00Z");
-    private static final List<QueueSummary> QUEUES = List.of(
-        queue("a", "ns", "t1", 2, QueueCounts.of(5, 3, 1, 0)), queue("b", "ns", "t2", 1, QueueCounts.of(2, 2, 0, 4)),
-        queue("c", "", "", 0, QueueCounts.NONE));
-
-    private static QueueSummary queue(String name, String namespace, String task, long partitions, QueueCounts messages) {
-        return new QueueSummary(null, name, name, namespace, task, "segments", partitions,
-            new QueueSummary.Segments(partitions, messages.total()), messages, 100, null, null);
-    }
+    private static final Labelled NAMESPACE = new Labelled("ns", new Sum(2, 3, QueueCounts.of(7, 5, 1, 4)), 200);
 
     @Test
     void coversTheLastHourWithoutInstants() {
@@ -55,51 +49,44 @@ class StatisticsTest {
     }
 
     @Test
-    void addsUpTheCountsOfQueues() {
+    void dividesTheMessagesOfAQueue() {
         assertEquals(new QueueCounts(4, 2, 1, 1, 0), QueueCounts.of(4, 3, 1, 0));
-        assertEquals(new QueueCounts(7, 4, 1, 2, 4), QueueSummary.sum(QUEUES));
     }
 
     @Test
-    void sumsUpQueuesByLabelAndLeavesOutThoseWithoutOne() {
-        Map<String, List<QueueSummary>> byNamespace = OverviewResource.byLabel(QUEUES, QueueSummary::namespace);
-        assertEquals(List.of("ns"), List.copyOf(byNamespace.keySet()));
-        assertEquals(new Namespace("ns", 2, 3, new LabelledMessages(7, 4)), Namespace.of("ns", byNamespace.get("ns")));
-        assertEquals(List.of("t1", "t2"), List.copyOf(OverviewResource.byLabel(QUEUES, QueueSummary::task).keySet()));
+    void showsTheSumsOfANamespace() {
+        assertEquals(new Namespace("ns", 2, 3, new LabelledMessages(7, 4)), Namespace.of(NAMESPACE));
     }
 
     @Test
     void countsQueuesPartitionsAndLabelsInTheOverview() {
         Lag lag = new Lag(new Spread(1, 2, 3, 4), new Spread(5, 6, 7, 8));
         assertEquals(new Overview(3, 3, 1, 2, new QueueCounts(7, 4, 1, 2, 4), lag, "2026-01-02T12:00:00.000Z", 0),
-            Overview.of(QUEUES, lag, NOW));
+            Overview.of(new Total(new Sum(3, 3, NAMESPACE.sum().messages()), 1, 2), lag, NOW));
     }
 
     @Test
     void countsOneMessagePerPartitionForAConflatingGroup() {
-        assertEquals(new Depth("q", "g", 5, 2, 3, 2, 1, false, 5, 3, List.of(), 0, false),
+        assertEquals(new Depth("q", "g", 5, 2, 3, 2, 1, false, 5, 3, List.of(), 0, false, false),
             Depth.of("q", "g", 5, 2, 2, 1, false, List.of()));
-        assertEquals(new Depth("q", "g", 5, 2, 3, 2, 1, true, 2, 1, List.of(), 0, false), Depth.of("q", "g", 5, 2, 2, 1, true, List.of()));
+        assertEquals(new Depth("q", "g", 5, 2, 3, 2, 1, true, 2, 1, List.of(), 0, false, false), Depth.of("q", "g", 5, 2, 2, 1, true, List.of()));
     }
 
     @Test
     void sumsUpActivityAndContentsOfQueues() {
-        List<QueueGrowth> growths = List.of(new QueueGrowth("a", "ns", "t1", new Growth(5, 3, 1)),
-            new QueueGrowth("b", "ns", "t2", new Growth(1, 1, 1)));
+        List<Labelled> held = List.of(new Labelled("", new Sum(1, 0, QueueCounts.of(0, 0, 0, 0)), 100), NAMESPACE);
 
         assertEquals(List.of(new WorkloadRow("ns", 2, new Growth(6, 4, 2), new Held(4, 1, 4, 200, 3, 2)),
             new WorkloadRow("", 1, Growth.NONE, new Held(0, 0, 0, 100, 0, 1))),
-            ActivityResource.workload(GroupBy.NAMESPACE, QUEUES, growths, Map.of("a", 2L, "c", 1L)));
+            ActivityResource.workload(held, Map.of("ns", new Growth(6, 4, 2)), Map.of("ns", 2L, "", 1L)));
     }
 
     @Test
     void groupsByNamespaceTaskOrQueue() {
-        assertEquals(GroupBy.TASK, GroupBy.of("task", null));
-        assertNull(GroupBy.of("", null));
-        assertEquals(GroupBy.NAMESPACE, GroupBy.of(null, GroupBy.NAMESPACE));
-        assertThrows(Refusal.class, () -> GroupBy.of("Task", null));
-        assertEquals(List.of("ns", "t", "q"), List.of(GroupBy.NAMESPACE.key("q", "ns", "t"), GroupBy.TASK.key("q", "ns", "t"),
-            GroupBy.QUEUE.key("q", "ns", "t")));
+        assertEquals(QueueLabel.TASK, ActivityResource.label("task", null));
+        assertNull(ActivityResource.label("", null));
+        assertEquals(QueueLabel.NAMESPACE, ActivityResource.label(null, QueueLabel.NAMESPACE));
+        assertThrows(Refusal.class, () -> ActivityResource.label("Task", null));
     }
 
     @Test
