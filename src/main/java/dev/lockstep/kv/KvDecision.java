@@ -27,6 +27,7 @@ import java.util.Optional;
 public final class KvDecision {
     private final List<KeyOperation> operations;
     private final KvState state;
+    private final boolean keepsExpiry;
     /** One for each operation; null for a read. */
     private final List<Outcome> outcomes = new ArrayList<>();
     private final Map<KvKey, Integer> writtenAt = new HashMap<>();
@@ -56,9 +57,11 @@ public final class KvDecision {
         }
     }
 
-    private KvDecision(List<KeyOperation> operations, KvState state) {
+    /** @param keepsExpiry whether a put leaves the expiry of an existing key as it is */
+    KvDecision(List<KeyOperation> operations, KvState state, boolean keepsExpiry) {
         this.operations = operations;
         this.state = state;
+        this.keepsExpiry = keepsExpiry;
         for (KeyOperation operation : operations) {
             outcomes.add(outcome(operation));
             if (operation instanceof Write write) {
@@ -69,7 +72,7 @@ public final class KvDecision {
 
     /** Decides operations on the state that was loaded for them. */
     public static KvDecision of(List<KeyOperation> operations, KvState state) {
-        return new KvDecision(operations, state);
+        return new KvDecision(operations, state, false);
     }
 
     private Outcome outcome(KeyOperation operation) {
@@ -83,9 +86,10 @@ public final class KvDecision {
         };
     }
 
-    private Outcome put(Write put, Instant expiresAt, Long expectedVersion) {
+    private Outcome put(Write put, Instant newExpiry, Long expectedVersion) {
         KvKey key = KvKey.of(put);
         Optional<Row> live = state.live(key);
+        Instant expiresAt = keepsExpiry && live.isPresent() ? live.get().expiresAt() : newExpiry;
         return failure(expectedVersion, live).map(reason -> Outcome.failed(reason, live))
             .orElseGet(() -> Outcome.stored(key, put.value().text(), expiresAt, live, state.now()));
     }

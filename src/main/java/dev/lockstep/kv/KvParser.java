@@ -27,6 +27,7 @@ public final class KvParser {
     private static final List<String> TENANT_FIELDS = List.of("tenant", "tenantId", "_tenant");
     private static final Map<Type, KnownNames> FIELDS = Arrays.stream(Type.values())
         .collect(Collectors.toMap(type -> type, KvParser::fieldsOf));
+    private static final KnownNames OF_SINGLE_PUT = FIELDS.get(Type.PUT).and("keepExpiry");
 
     private final Fields fields;
     private final String at;
@@ -71,6 +72,15 @@ public final class KvParser {
 
     static void checkNames(Type type, Map<String, JsonValue> fields) {
         FIELDS.get(type).check(fields);
+    }
+
+    static void checkNamesOfSinglePut(Map<String, JsonValue> fields) {
+        OF_SINGLE_PUT.check(fields);
+    }
+
+    /** Whether the expiry of the put is only for a key that does not exist yet. */
+    boolean keepsExpiry() {
+        return fields.flag("keepExpiry");
     }
 
     /** @param parser takes the place of an operation, such as {@code op at index 3}, and its fields */

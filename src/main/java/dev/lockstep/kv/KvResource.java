@@ -3,6 +3,7 @@ package dev.lockstep.kv;
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.lockstep.platform.Names;
+import dev.lockstep.platform.audit.Audited;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.contention.Footprint;
 import dev.lockstep.platform.contention.LockWait;
@@ -95,7 +96,7 @@ public class KvResource {
     public Response apply(byte[] body) {
         return KvRoutes.respond(() -> {
             IdempotencyKey idempotencyKey = keyOfWrite(body);
-            return apply(idempotencyKey, KvParser.parse(KvRoutes.operations(body), KvLimits.ofRoutes(settings)), Results::of);
+            return apply(idempotencyKey, KvParser.parse(KvRoutes.operations(body), KvLimits.ofRoutes(settings)), false, Results::of);
         });
     }
 
@@ -121,6 +122,7 @@ public class KvResource {
 
     /** Writes a key. */
     @PUT
+    @Audited(onRequest = true)
     @Path(KEY)
     @QueueFrom(Source.CODE)
     public Response put(byte[] body) {
@@ -128,13 +130,15 @@ public class KvResource {
             IdempotencyKey idempotencyKey = keyOfWrite(body);
             KvKey key = key();
             Map<String, JsonValue> fields = withoutFieldsOfPath(KvRoutes.object(body));
-            KvParser.checkNames(KeyOperation.Type.PUT, fields);
-            return applyOne(idempotencyKey, new KvParser("", fields, KvLimits.ofRoutes(settings)).put(key));
+            KvParser.checkNamesOfSinglePut(fields);
+            KvParser parser = new KvParser("", fields, KvLimits.ofRoutes(settings));
+            return applyOne(idempotencyKey, parser.put(key), parser.keepsExpiry());
         });
     }
 
     /** Deletes a key. */
     @DELETE
+    @Audited(onRequest = true)
     @Destructive
     @Path(KEY)
     @QueueFrom(Source.CODE)
@@ -144,7 +148,7 @@ public class KvResource {
             KvKey key = key();
             Map<String, JsonValue> fields = withoutFieldsOfPath(KvRoutes.objectOrNothing(body));
             KvParser.checkNames(KeyOperation.Type.DELETE, fields);
-            return applyOne(idempotencyKey, new KvParser("", fields, KvLimits.ofRoutes(settings)).delete(key));
+            return applyOne(idempotencyKey, new KvParser("", fields, KvLimits.ofRoutes(settings)).delete(key), false);
         });
     }
 
@@ -162,11 +166,11 @@ public class KvResource {
         calls.check(key, () -> switches.require(Switch.KV));
     }
 
-    private Response applyOne(IdempotencyKey key, KeyOperation operation) {
-        return apply(key, List.of(operation), results -> new Element(0, results.get(0)));
+    private Response applyOne(IdempotencyKey key, KeyOperation operation, boolean keepsExpiry) {
+        return apply(key, List.of(operation), keepsExpiry, results -> new Element(0, results.get(0)));
     }
 
-    private Response apply(IdempotencyKey key, List<KeyOperation> operations, Function<List<KvResponse>, Object> form) {
+    private Response apply(IdempotencyKey key, List<KeyOperation> operations, boolean keepsExpiry, Function<List<KvResponse>, Object> form) {
         if (currentCaller.rights().isRestricted()) {
             currentCaller.rights().requireKeys(operations);
             requireNotPaused(key);
@@ -175,7 +179,7 @@ public class KvResource {
         Footprint keys = Footprint.overwriting(caller.tenant(), KvKey.writtenBy(operations));
         try {
             return KvRoutes.ok(LockWait.inLine(keys, () -> calls.commit(key, () -> {
-                List<KeyResult> results = service.apply(caller, operations);
+                List<KeyResult> results = service.apply(caller, operations, keepsExpiry);
                 return form.apply(IntStream.range(0, results.size()).mapToObj(i -> KvResponse.of(operations.get(i), results.get(i))).toList());
             })));
         } catch (StepRefusedException e) {

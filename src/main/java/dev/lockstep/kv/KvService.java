@@ -30,13 +30,18 @@ public class KvService {
      * @throws StepRefusedException if a required write is not applied
      */
     public List<KeyResult> apply(Caller caller, List<KeyOperation> operations) {
+        return apply(caller, operations, false);
+    }
+
+    /** @param keepsExpiry whether a put leaves the expiry of an existing key as it is */
+    public List<KeyResult> apply(Caller caller, List<KeyOperation> operations, boolean keepsExpiry) {
         KvLimits.ofRoutes(settings).check(operations);
         if (operations.isEmpty()) {
             return List.of();
         }
         UUID tenant = caller.tenant();
         KvState state = repository.runAlone(load -> repository.lockAndLoad(load, tenant, operations)).get();
-        KvDecision decision = KvDecision.of(operations, state);
+        KvDecision decision = new KvDecision(operations, state, keepsExpiry);
         decision.failedPrecondition().ifPresent(failed -> {
             throw new StepRefusedException(ErrorCode.KV_PRECONDITION.wireName(), "a required KV precondition failed", failed);
         });

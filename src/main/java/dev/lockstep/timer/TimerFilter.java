@@ -12,11 +12,12 @@ import java.time.Instant;
  * Which timers a list has.
  *
  * @param queue null = of all queues
+ * @param keyPrefix null = with any key
  * @param from due at or after; null = all before {@code to}
  * @param to due before; null = all
  * @param after the last timer of the page before, null for the first page
  */
-record TimerFilter(String queue, Instant from, Instant to, Place after) {
+record TimerFilter(String queue, String keyPrefix, Instant from, Instant to, Place after) {
     /** The place of a timer in the order in which they fire. */
     record Place(Instant dueAt, TimerKey key) {
         /** @throws Refusal bad_request if the text is not one of {@link #text} */
@@ -38,11 +39,11 @@ record TimerFilter(String queue, Instant from, Instant to, Place after) {
     }
 
     /** Reads the parameters of a request; an empty text is an absent one. @throws Refusal bad_request if one of them is not valid */
-    static TimerFilter of(String queue, String from, String to, String after) {
+    static TimerFilter of(String queue, String keyPrefix, String from, String to, String after) {
         if (queue != null && queue.indexOf('\0') >= 0) {
             throw new Refusal(ErrorCode.BAD_REQUEST, "queue holds a NUL");
         }
-        return new TimerFilter(isAbsent(queue) ? null : queue, isAbsent(from) ? null : WireTime.read("from", from),
+        return new TimerFilter(isAbsent(queue) ? null : queue, keyPrefix, isAbsent(from) ? null : WireTime.read("from", from),
             isAbsent(to) ? null : WireTime.read("to", to), isAbsent(after) ? null : Place.of(after));
     }
 

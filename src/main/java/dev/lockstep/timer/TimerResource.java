@@ -23,6 +23,7 @@ import dev.lockstep.platform.json.RequestReader;
 import dev.lockstep.platform.maintenance.Switch;
 import dev.lockstep.platform.maintenance.Switches;
 import dev.lockstep.platform.rest.ErrorResponse;
+import dev.lockstep.platform.rest.Parameters;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
 import dev.lockstep.platform.security.Payload;
@@ -184,8 +185,9 @@ public class TimerResource {
     @GET
     @QueueFrom(Source.QUERY)
     public Upcoming upcoming(@QueryParam("queue") String queue, @QueryParam("from") String from, @QueryParam("to") String to,
-                             @QueryParam("after") String after, @QueryParam("limit") String limit) {
-        TimerFilter filter = TimerFilter.of(queue, from, to, after);
+                             @QueryParam("after") String after, @QueryParam("limit") String limit,
+                             @QueryParam("keyPrefix") String keyPrefix) {
+        TimerFilter filter = TimerFilter.of(queue, Parameters.name(keyPrefix), from, to, after);
         int rows = limit(limit);
         UUID tenant = caller.get().tenant();
         return transactions.call(() -> repository.upcoming(tenant, filter, rows));
@@ -212,6 +214,7 @@ public class TimerResource {
 
     /** Cancels a timer. */
     @DELETE
+    @Audited(onRequest = true)
     @Destructive
     @Path("/{queue}/{timerKey: .+}")
     @RequiredLevel(AccessLevel.READ_WRITE)

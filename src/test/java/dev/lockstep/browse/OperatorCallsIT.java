@@ -91,6 +91,25 @@ class OperatorCallsIT {
         assertEquals(purge.get("purged"), newestEntry(queue).get("count"));
     }
 
+    @Test
+    void auditsAKeyOnlyOnRequestAndKeepsItsExpiry() {
+        String path = "/api/v1/kv/audited/" + Broker.unique("key");
+        http.put(path, Map.of("value", 1, "ttlSeconds", 600, "keepExpiry", true));
+        JsonNode expiry = http.get(path).json().get("expiresAt");
+        assertTrue(expiry.isTextual());
+        assertFalse(http.get("/api/v1/audit").text().contains(path));
+
+        Map<String, Object> change = Map.of("value", 2, "forever", true, "keepExpiry", true);
+        assertEquals(400, http.send("PUT", path, change, Map.of("x-lockstep-audit", "please")).status());
+        assertEquals(1, http.get(path).json().get("value").asInt());
+        assertEquals(200, http.send("PUT", path, change, Map.of("x-lockstep-audit", "true")).status());
+        assertEquals(expiry, http.get(path).json().get("expiresAt"));
+        assertTrue(http.get("/api/v1/audit").text().contains(path));
+
+        http.put(path, Map.of("value", 3, "forever", true));
+        assertTrue(http.get(path).json().get("expiresAt").isNull());
+    }
+
     private JsonNode newestEntry(TestQueue queue) {
         return http.get("/api/v1/audit").json().findParents("action").stream()
             .filter(entry -> entry.path("subject").asText().contains(queue.name())).findFirst().orElseThrow();

@@ -13,6 +13,7 @@ import dev.lockstep.platform.contention.PostponedException;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.LogText;
+import dev.lockstep.platform.input.Booleans;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.platform.security.ClientAddress;
 import dev.lockstep.platform.security.CurrentCaller;
@@ -47,6 +48,8 @@ public class AuditFilter implements ContainerRequestFilter, ContainerResponseFil
     private static final System.Logger LOG = System.getLogger(AuditFilter.class.getName());
     private static final String BODY = AuditFilter.class.getName();
     private static final String ADDRESS = BODY + ".address";
+    private static final String WANTED = BODY + ".wanted";
+    private static final String REQUESTED = "x-lockstep-audit";
     private static final int MAX_CHARS = 2000;
     /** The fields of a response, query or body that say what a change is about. */
     private static final List<String> NAMES = List.of("queue", "consumerGroup", "partition", "tenant", "transactionId", "originalTransactionId");
@@ -72,9 +75,19 @@ public class AuditFilter implements ContainerRequestFilter, ContainerResponseFil
     /** The servlet's request is at hand only now: a switch answers the pops that wait, and RESTEasy then forgets the request of this thread. */
     @Override
     public void filter(ContainerRequestContext request) {
+        boolean isWanted = isWanted(request);
+        request.setProperty(WANTED, isWanted);
+        if (!isWanted) {
+            return;
+        }
         request.setProperty(ADDRESS, ClientAddress.of(servletRequest, settings));
         Class<?> route = resource.getResourceClass();
         lockWaits.beginChange(() -> Footprint.overwriting(caller.get().tenant(), List.of(List.of(route, target(request)))));
+    }
+
+    private boolean isWanted(ContainerRequestContext request) {
+        return !resource.getResourceMethod().getAnnotation(Audited.class).onRequest()
+            || Booleans.read(REQUESTED, request.getHeaderString(REQUESTED), false);
     }
 
     /** What the request changes, so that changes of the same thing keep their order. */
@@ -105,6 +118,10 @@ public class AuditFilter implements ContainerRequestFilter, ContainerResponseFil
         int status = response.getStatus();
         boolean isPartlyDone = status == ErrorCode.OVERLOADED.status() && LockWait.hasCommitted();
         if (status == PostponedException.STATUS || status >= 400 && status < 500 && !isPartlyDone) {
+            return;
+        }
+        // an earlier filter may have answered before this one saw the request
+        if (!(request.getProperty(WANTED) instanceof Boolean wanted ? wanted : isWanted(request))) {
             return;
         }
         LockWait.endChange();
@@ -141,11 +158,11 @@ public class AuditFilter implements ContainerRequestFilter, ContainerResponseFil
         return names;
     }
 
-    /** The body without what a message contains, which the log would keep for long. Null if it is no JSON: the route has its own rules. */
+    /** The body without what a message or a key contains, which the log would keep for long. Null if it is no JSON: the route has its own rules. */
     private static JsonNode withoutPayload(byte[] body) {
         try {
             JsonNode sent = JSON.readTree(body);
-            return sent instanceof ObjectNode fields ? fields.without(List.of("payload", "headers"))
+            return sent instanceof ObjectNode fields ? fields.without(List.of("payload", "headers", "value"))
                 : sent.isMissingNode() ? NullNode.instance : sent;
         } catch (IOException noJson) {
             return NullNode.instance;

@@ -13,4 +13,6 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
 public @interface Audited {
+    /** For a route that applications call all the time: only a call with the header {@code x-lockstep-audit: true} has an entry. */
+    boolean onRequest() default false;
 }
