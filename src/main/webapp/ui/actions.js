@@ -2,6 +2,7 @@
 import { render } from './lib/lit-html.js'
 import { ApiError, call, curl } from './api.js'
 import { dialog, openDialog } from './dialog.js'
+import { stringify } from './json-text.js'
 import { command, html, icon, nothing, refresh, repeat, tell } from './ui.js'
 
 let asked = null
@@ -16,17 +17,17 @@ let asked = null
  * @param action.typed a name to type before anything is deleted
  * @param action.below what is too long to stand before that field
  * @param action.count counts what will change, from the inputs; may call the server
- * @param action.awaitsCount whether the button stays disabled until the count is shown
- * @param action.button what the button says, and action.danger whether it is red; both may be computed from the inputs
+ * @param action.counts the result of that in words. With it, the call is bound to the result, and waits until that is shown
+ * @param action.button what the button says, and action.danger whether it is red; both may be computed from the inputs and the count
  * @param action.dismiss what the other button says, if not Cancel
- * @param action.request the call: inputs => [method, path, body]
+ * @param action.request the call: (inputs, count) => [method, path, body, headers]
  * @param action.about what the call must not bring back if it has been deleted, in words; the server says so with 404
  * @param action.exists asks the server for that thing, if the call itself would create it
  * @param action.aboutRequest a remark below its curl command
- * @param action.told the server's answer in words
+ * @param action.told the server's answer in words; throws if that is a refusal
  */
 export function ask(action) {
-  const question = { fields: [], button: 'OK', ...action, values: {}, error: null, warnings: [], busy: false, counted: undefined, confirmed: !action.typed }
+  const question = { fields: [], button: 'OK', ...action, values: {}, error: null, warnings: [], busy: false, counted: undefined, keys: new Map(), confirmed: !action.typed }
   question.values = initialValues(question.fields)
   openDialog(() => { asked = question; draw() }, () => { asked = null })
   // the close button comes first in the page, but nobody starts there; a long question is still read from its top
@@ -40,17 +41,34 @@ export const initialValues = fields => Object.fromEntries(fields.flatMap(({ name
 async function count() {
   const current = asked
   if (!current?.count) return
-  const values = JSON.stringify(current.values)
+  const mine = current.counting = Symbol()
   let counted
   try {
-    counted = await current.count(current.values)
+    const result = await current.count(current.values)
+    counted = { result, text: current.counts ? current.counts(result, current.values) : result }
   } catch (e) {
-    counted = `Counting failed: ${e.message}`
+    counted = { text: `Counting failed: ${e.message}`, hasFailed: true }
   }
-  if (asked === current && JSON.stringify(current.values) === values) {
+  if (asked === current && current.counting === mine) {
     current.counted = counted
     draw()
   }
+}
+
+function countAgain() {
+  asked.counted = undefined
+  draw()
+  count()
+}
+
+const maySend = ({ busy, confirmed, counts, counted }) => !busy && confirmed && (!counts || Boolean(counted) && !counted.hasFailed)
+
+/** A request whose answer was lost keeps its key, so the server commits it once however often the button is pressed. */
+function keyOf({ keys }, request) {
+  const text = stringify(request)
+  // randomUUID needs HTTPS
+  if (!keys.has(text)) keys.set(text, crypto.getRandomValues(new Uint32Array(4)).join('-'))
+  return keys.get(text)
 }
 
 /** A question may be dismissed while its call runs. */
@@ -62,10 +80,11 @@ const explained = (e, { about }) => e.status === 0 ? 'The server did not respond
 async function send(event) {
   event.preventDefault()
   const current = asked
-  if (current.busy || !current.confirmed) return
+  if (!maySend(current)) return
+  const counted = current.counted?.result
   let request
   try {
-    request = current.request(current.values)
+    request = current.request(current.values, counted)
   } catch (e) {
     Object.assign(current, { error: e.message })
     return drawRemarks()
@@ -74,7 +93,9 @@ async function send(event) {
   draw()
   try {
     if (current.exists && !await current.exists()) throw new ApiError('gone', 404, 'not_found')
-    const answer = await call(...request)
+    const [method, where, body, headers] = request
+    const answer = await call(method, where, body, { headers: { ...headers, 'Idempotency-Key': keyOf(current, request) } })
+    current.keys.delete(stringify(request))
     const done = current.told(answer, current.values) ?? 'Done.'
     const warnings = answer?.warnings ?? []
     if (isShown(current) && warnings.some(fieldOf)) {
@@ -84,11 +105,13 @@ async function send(event) {
       if (isShown(current)) dialog.close()
       tell([done, ...warnings].join(' '))
     }
-    current.then?.(answer, current.values)
+    current.then?.(answer, current.values, counted)
   } catch (e) {
     Object.assign(current, { busy: false, error: explained(e, current) })
     if (isShown(current)) drawRemarks()
     else tell(current.error, true)
+    // the count no longer holds
+    if (isShown(current) && current.counts && e.code === 'conflict') countAgain()
   }
   refresh()
 }
@@ -114,10 +137,8 @@ function drawRemarks() {
 
 function change(field, value) {
   asked.values[field.name] = value
-  asked.counted = undefined
-  asked.done = null
-  draw()
-  count()
+  Object.assign(asked, { done: null, error: null, warnings: [] })
+  countAgain()
 }
 
 function input(field) {
@@ -139,21 +160,22 @@ function input(field) {
 
 function example() {
   try {
-    return command(curl(...asked.request(asked.values)))
+    return command(curl(...asked.request(asked.values, asked.counted?.result)))
   } catch (e) {
     return html`<p class="soft">${e.message}</p>`
   }
 }
 
 function draw() {
-  const { title, text, typed, counted, done, busy, confirmed } = asked
-  const [button, danger] = [asked.button, asked.danger].map(value => value instanceof Function ? value(asked.values) : value)
+  const { title, text, typed, counted, done, busy } = asked
+  const [button, danger] = [asked.button, asked.danger].map(value => value instanceof Function ? value(asked.values, counted?.result) : value)
   render(html`<form @submit=${send} method="dialog">
     <header><h2 id="dialog-title">${title}</h2><button type="button" class="plain" aria-label="Close" @click=${() => dialog.close()}>${icon('close')}</button></header>
     ${text ? html`<div class="text">${text}</div>` : nothing}
     ${repeat(shownFields(), field => field.name, field => html`${field.heading ? html`<h3>${field.heading}</h3>` : nothing}
       ${input(field)}${remarks(field)}`)}
-    ${asked.count ? html`<div class="counted" role="status">${counted ?? 'Counting…'}</div>` : nothing}
+    ${asked.count ? html`<div class="counted" role="status">${counted ? counted.text : 'Counting…'}${counted?.hasFailed
+      ? html` <button type="button" @click=${countAgain}>Count again</button>` : nothing}</div>` : nothing}
     ${typed ? html`<div class="field"><label for="typed">Type <b>${typed}</b> to confirm</label><input id="typed" autocomplete="off" @input=${e => { asked.confirmed = e.target.value === typed; draw() }}></div>` : nothing}
     ${remarks()}
     ${asked.below ? html`<div class="text below">${asked.below}</div>` : nothing}
@@ -161,7 +183,7 @@ function draw() {
       ${asked.aboutRequest ? html`<p class="soft">${asked.aboutRequest}</p>` : nothing}</details>
     <footer>${done ? html`<p role="status">${done}</p>` : nothing}
       <button type="button" @click=${() => dialog.close()}>${done ? 'Close' : asked.dismiss ?? 'Cancel'}</button>
-      <button class=${danger ? 'danger' : 'primary'} ?disabled=${busy || !confirmed || asked.awaitsCount && counted === undefined}>${busy ? 'Working…' : button}</button></footer>
+      <button class=${danger ? 'danger' : 'primary'} ?disabled=${!maySend(asked)}>${busy ? 'Working…' : button}</button></footer>
   </form>`, dialog)
 }
 

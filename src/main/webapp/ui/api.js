@@ -37,13 +37,16 @@ export const path = (start, parameters = {}) => {
 export const encode = name => name === '.' || name === '..' ? `$${name}` : encodeURIComponent(name)
 const hasDots = where => /\/\$\.\.?([/?]|$)/.test(where)
 
+/** Applications change keys and timers too, so the server audits such a call only with this header. */
+export const AUDITED = { 'x-lockstep-audit': 'true' }
+
 /** @param fileType the media type of an answer that is returned as a Blob, with the headers of the response */
-export async function call(method, where, body, signal, fileType) {
+export async function call(method, where, body, { signal, fileType, headers } = {}) {
   let response, text
   try {
     response = await fetch(new URL(where, BASE), {
       method, signal, cache: 'no-cache',
-      headers: { Accept: fileType ?? 'application/json', ...(hasCell(where) && { 'x-lockstep-cell': encodeURIComponent(chosenCell) }),
+      headers: { Accept: fileType ?? 'application/json', ...headers, ...(hasCell(where) && { 'x-lockstep-cell': encodeURIComponent(chosenCell) }),
         ...(hasDots(where) && { 'x-lockstep-dots': '1' }),
         ...(body && { 'Content-Type': 'application/json' }), ...(token.get() && { Authorization: `Bearer ${token.get()}` }) },
       body: body && stringify(body)
@@ -66,15 +69,17 @@ export async function call(method, where, body, signal, fileType) {
   if (!response.ok) {
     const advice = adviceFor(response.status, json, BASE)
     if (advice) throw Object.assign(new ApiError(advice, response.status, json?.code), { isSetup: true })
-    throw new ApiError(json?.error ?? `status ${response.status}`, response.status, json?.code, Number(response.headers.get('Retry-After')) || null)
+    // the routes of keys and timers have their sentence in detail
+    throw new ApiError(json?.detail ?? json?.error ?? `status ${response.status}`, response.status, json?.code, Number(response.headers.get('Retry-After')) || null)
   }
   return json
 }
 
 /** The same call for a shell. */
-export function curl(method, where, body) {
+export function curl(method, where, body, headers = {}) {
   const quote = text => `'${text.replaceAll("'", `'\\''`)}'`
   return ['curl -s', method === 'GET' || method === 'POST' && body ? '' : `-X ${method}`, quote(new URL(where, BASE).href),
+    ...Object.entries(headers).map(([name, value]) => `-H ${quote(`${name}: ${value}`)}`),
     hasDots(where) ? '-H "x-lockstep-dots: 1"' : '',
     hasCell(where) ? `-H ${quote(`x-lockstep-cell: ${chosenCell}`)}` : '',
     token.get() ? '-H "Authorization: Bearer $TOKEN"' : '', body ? `-d ${quote(stringify(body))}` : ''].filter(Boolean).join(' ')

@@ -6,6 +6,7 @@ import { show } from './actions.js'
 import { cellBand, cellChoice } from './cells.js'
 import { compact, time } from './format.js'
 import { route, to } from './route.js'
+import { open as openSearch } from './search.js'
 import { empty, html, icon, mark, nothing, refresh } from './ui.js'
 
 /** Each page has load(context) => data and view(data, context) => template; context.get reads the API. It may have an interval of its own, and show(data), which is called before new data is drawn. */
@@ -47,7 +48,7 @@ async function load(isPoll = false) {
   const started = performance.now()
   const { path, query } = route()
   const place = path.join('/')
-  const get = where => call('GET', where, undefined, signal)
+  const get = where => call('GET', where, undefined, { signal })
   let wait = INTERVAL
   try {
     const module = (PAGES[path[0]] ?? PAGES['']).module(path)
@@ -55,7 +56,7 @@ async function load(isPoll = false) {
     if (mine !== turn) return
     if (!me.role || me.role === 'write-only') throw Object.assign(new Error(), { status: 401, rights: me.rights })
     state.me = me
-    const context = { path, query, get, me, isPoll, post: (where, body) => call('POST', where, body, signal) }
+    const context = { path, query, get, me, isPoll, post: (where, body) => call('POST', where, body, { signal }) }
     const [verdict, data] = await Promise.all([page.hasAttention ? null : get('api/v1/attention?limit=1'), page.load(context, state.shown?.place === place ? state.data : null)])
     if (mine !== turn) return
     const attention = verdict ?? data.attention
@@ -177,7 +178,8 @@ const commands = () => [
   { icon: 'help', name: 'Keyboard shortcuts', run: help },
   ...state.me?.tokensRequired ? [{ icon: 'right', name: 'Log out', run: logout }] : []
 ]
-const search = () => import('./search.js').then(module => module.open(state.me, commands()))
+/** Opens at once: the keys that follow must find its field. */
+const search = () => openSearch(state.me, commands())
 
 function help() {
   const key = (keys, what) => html`<tr><td>${keys.split(' ').map(one => html`<kbd>${one}</kbd> `)}</td><td>${what}</td></tr>`

@@ -25,7 +25,8 @@ export async function cancelJob(queue, { partition, transactionId, offset }) {
   ask({
     title: 'Cancel this message?', button: 'Cancel the message', danger: true, dismiss: 'Keep it',
     text: html`No group gets <span class="code">${named(transactionId)}</span> any more, and it does not become a dead letter.
-      Its transactionId can be pushed again. This cannot be undone.`,
+      Its transactionId can be pushed again. If a later message has it by the time you confirm, that one is cancelled instead.
+      This cannot be undone.`,
     request: () => ['DELETE', address], told: ({ outcome }) => OUTCOMES[outcome]
   })
 }

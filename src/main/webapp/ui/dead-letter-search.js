@@ -1,4 +1,4 @@
-// Searches the payloads and headers of dead letters. A request reads only some of them, so the search goes on by itself.
+// Searches the payloads, headers and ids of dead letters. A request reads only some of them, so the search goes on by itself.
 import { call, now, path } from './api.js'
 import { count, number, time } from './format.js'
 import { textOf } from './json-text.js'
@@ -21,7 +21,8 @@ const isShown = ({ filters }) => {
 async function run(mine) {
   let after, characters = 0
   while (mine.state === 'running') {
-    const page = await call('GET', path('api/v1/dlq', { ...mine.filters, limit: MAX_LETTERS - mine.letters.length, after }))
+    const page = await call('GET', path('api/v1/dlq', { ...mine.filters, orTransactionId: true,
+      limit: MAX_LETTERS - mine.letters.length, after }))
     if (search === mine && !isShown(mine)) search = null
     if (search !== mine || mine.state !== 'running') return
     if (page.filter?.payloadContains !== mine.filters.payloadContains) throw new Error(NOT_APPLIED)

@@ -3,7 +3,8 @@ import { ask } from './actions.js'
 import { encode, now } from './api.js'
 import { age, count, group, number, outOf, relative } from './format.js'
 import { pause, paused, resume } from './pauses.js'
-import { listed, messages, seek } from './queue.js'
+import { seek } from './position.js'
+import { listed, messages } from './queue.js'
 import { figuresOf } from './queues.js'
 import { to } from './route.js'
 import { badge, empty, heading, html, mark, named, nothing, section, svg, when } from './ui.js'
@@ -79,7 +80,7 @@ function story(one, id, { queue, dead = {} }) {
 const body = one => ({ consumerGroup: one.consumerGroup })
 const release = (id, one) => ask({
   title: html`Release the lease of ${group(one.consumerGroup)}?`, button: 'Release',
-  text: html`${count(one.leased, 'message')} can be delivered to another consumer at once. If the current consumer is still alive, its ack is rejected and the work may be done twice.`,
+  text: html`${count(one.leased, 'message')} can be delivered to another consumer at once. If the current consumer is still alive, its ack is rejected and the work may be done twice. If another lease has begun by the time you confirm, that one is released.`,
   request: () => ['POST', `api/v1/resources/partitions/${encode(id)}/release`, body(one)],
   told: answer => `Released ${count(answer.released, 'message')}.`
 })
@@ -128,7 +129,7 @@ function position(one, data, window, me, id) {
         ${one.work ? workActions(id, one) : one.nextAttemptAt && new Date(one.nextAttemptAt) > now() ? html`<button @click=${() => retry(id, one)}>Retry now…</button>` : nothing}
         ${one.lease && (blocks(one) || !isLong(one)) ? html`<button class="plain" @click=${() => release(id, one)}>Release the lease…</button>` : nothing}
         ${maySkip(one) && !blocks(one) ? html`<button class="plain" @click=${() => skip(id, one)}>Skip the message…</button>` : nothing}
-        <button class="plain" @click=${() => seek(partition.queue, one.consumerGroup, partition.partition, one.waiting)}>Change position…</button>
+        <button class="plain" @click=${() => seek(partition.queue, one.consumerGroup, partition.partition)}>Change position…</button>
         ${held ? html`<button class="plain" @click=${() => resume(held)}>Resume ${group(one.consumerGroup)}…</button>`
           : html`<button class="plain" @click=${() => pause({ queue: partition.queue, consumerGroup: one.consumerGroup, partition: partition.partition }, one.waiting)}>Pause ${group(one.consumerGroup)} here…</button>`}`}</span></div>
     ${one.where ? html`<p class="soft code where">where ${one.where}</p>` : nothing}

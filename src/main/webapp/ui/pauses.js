@@ -2,6 +2,7 @@
 import { ask } from './actions.js'
 import { now } from './api.js'
 import { count, group, moment } from './format.js'
+import { groupCounts } from './group-counts.js'
 import { html, icon, mark, named, nothing, when } from './ui.js'
 
 const LENGTHS = [['', 'until somebody resumes it'], ['300', '5 minutes'], ['600', '10 minutes'], ['900', '15 minutes'], ['1800', '30 minutes'], ['3600', '1 hour'], ['28800', '8 hours'], ['86400', '1 day']]
@@ -9,10 +10,12 @@ const LENGTHS = [['', 'until somebody resumes it'], ['300', '5 minutes'], ['600'
 /** What a pause is about, in words. */
 export const subject = ({ queue, consumerGroup, partition }) => html`${named(queue)}${consumerGroup ? html` <span aria-label="to">→</span> ${group(consumerGroup)}` : nothing}${partition !== null && partition !== undefined ? html`, partition ${named(partition)}` : nothing}`
 
+/** @param waiting for the group, if the pause is about one */
 export const pause = (of, waiting) => ask({
   title: html`Pause ${subject(of)}?`,
   text: `Deliveries stop within a second, on all nodes. Pushes and acks still work.${waiting ? ` ${count(waiting, 'message')} will wait.` : ''}`,
   fields: [{ name: 'length', label: 'For', options: LENGTHS }, { name: 'reason', label: 'Reason (optional)', hint: 'Everybody who looks at this queue sees it.' }],
+  count: of.consumerGroup === undefined ? () => groupCounts(of.queue, []) : null,
   button: 'Pause',
   request: ({ length, reason }) => ['POST', 'api/v1/pauses', { queue: of.queue, consumerGroup: of.consumerGroup ?? null, partition: of.partition ?? null,
     // whole minutes, so that the command stays the same while one reads it

@@ -1,10 +1,10 @@
 // Creating a queue, emptying or deleting it, and letting it delete what is settled.
 import { ask } from './actions.js'
-import { call, encode } from './api.js'
+import { encode } from './api.js'
 import { durationField, durationOf, durationText } from './durations.js'
 import { count } from './format.js'
+import { groupCounts } from './group-counts.js'
 import { to } from './route.js'
-import { chosenGroup, countOf, statesOf } from './states.js'
 import { html, named } from './ui.js'
 
 const WEEK = 604_800
@@ -19,27 +19,21 @@ export const create = () => ask({
   then: ({ queue }) => { location.hash = to(['queues', queue], { tab: 'options' }) }
 })
 
-/** What goes with the messages of a queue, as its slowest group sees them. */
-async function losses(name, withDead) {
-  const counts = await statesOf(where => call('GET', where), name)
-  const slowest = chosenGroup(counts)
-  const parts = ['delayed', 'waiting', 'running', 'retrying'].map(state => `${countOf(counts, slowest, state)} ${state}`)
-  return `Among them now: ${parts.join(', ')}${withDead ? `, ${countOf(counts, counts, 'dead')} dead` : ''}.`
-}
+const LATER = 'Messages that arrive before you confirm are deleted too. This cannot be undone.'
 
 export const purge = name => ask({
   title: html`Purge ${named(name)}?`, danger: true, typed: name, button: 'Delete all messages',
   text: 'This deletes all its messages, including the delayed ones. Leases end. Its options, groups, dead letters and timers stay. '
-    + 'This cannot be undone.',
-  count: () => losses(name, false),
+    + LATER,
+  count: () => groupCounts(name, ['delayed']),
   request: () => ['DELETE', `api/v1/resources/queues/${encode(name)}/messages`],
   told: ({ purged }) => `Deleted ${count(purged, 'message')}.`
 })
 
 export const remove = name => ask({
   title: html`Delete ${named(name)}?`, danger: true, typed: name, button: 'Delete the queue',
-  text: 'This deletes its groups and all its messages, including the delayed ones and the dead letters. Its timers stay. This cannot be undone.',
-  count: () => losses(name, true),
+  text: 'This deletes its groups and all its messages, including the delayed ones and the dead letters. Its timers stay. ' + LATER,
+  count: () => groupCounts(name, ['delayed', 'dead']),
   request: () => ['DELETE', `api/v1/resources/queues/${encode(name)}`], told: () => `${name} was deleted.`,
   then: () => { location.hash = to(['queues']) }
 })

@@ -1,18 +1,18 @@
 // One queue: its messages by state, who reads it, where it waits, what is in it, how it is set up.
-import { ask } from './actions.js'
-import { call, encode, now, path } from './api.js'
+import { encode, now, path } from './api.js'
 import { cancelJobs, cancellation, isCancelling } from './cancel-jobs.js'
 import { consumers } from './consumers.js'
 import { age, byName, capped, compact, count, duration, group, moment, number } from './format.js'
 import { loadHistory, rangedChart } from './history.js'
 import { attention } from './overview.js'
 import { pause, paused, resume } from './pauses.js'
+import { seek } from './position.js'
 import { push } from './push.js'
 import { purge, remove } from './queue-actions.js'
 import { optionsOf } from './queue-options.js'
 import { figuresOf } from './queues.js'
 import { filter, to } from './route.js'
-import { about, byState, chosenGroup, countOf, linkTo, loadStates, STATES, statesOf } from './states.js'
+import { about, byState, countOf, linkTo, loadStates, STATES } from './states.js'
 import { badge, cell, empty, facts, heading, html, icon, mark, named, nothing, pages, preview, refresh, repeat, section, when } from './ui.js'
 import { kindOf } from './work.js'
 
@@ -30,11 +30,11 @@ async function find(get, name, query) {
   const key = keyOf(name, query)
   if (search?.key === key && !search.goOn) return search
   const before = search?.key === key ? search
-    : { messages: [], searched: 0, encrypted: 0, at: now(), from: query.all ? null : new Date(now() - 3_600_000).toISOString() }
+    : { messages: [], searched: 0, unreadable: 0, at: now(), from: query.all ? null : new Date(now() - 3_600_000).toISOString() }
   before.goOn = false
   const answer = await get(path('api/v1/messages/search', { queue: name, text: query.text, from: before.from, after: before.next, states: true }))
   search = { ...before, key, messages: [...before.messages, ...withStates(answer)], searched: before.searched + answer.searched,
-    encrypted: before.encrypted + answer.encrypted, until: answer.until ?? before.until, next: answer.next }
+    unreadable: before.unreadable + (answer.unreadable ?? answer.encrypted), until: answer.until ?? before.until, next: answer.next }
   return search
 }
 
@@ -66,30 +66,6 @@ export async function load({ get, me, path: [, name], query, isPoll }, before) {
   return data
 }
 
-/** What a new position does to the messages. */
-const ABOUT_POSITION = {
-  '': () => 'Nothing is chosen yet.',
-  time: () => 'The group gets all messages since then, including those that it has settled. It never gets earlier ones that still wait, and they do not become dead letters.',
-  end: waiting => `${count(waiting, 'unsettled message')} will be skipped. The group never gets ${waiting === 1 ? 'it, and it does' : 'them, and they do'} not become ${waiting === 1 ? 'a dead letter' : 'dead letters'}.`
-}
-/** Changes the position of a group, on one partition or on all. @param waiting how many messages it has not settled */
-export const seek = (queue, consumerGroup, partition, waiting) => ask({
-  title: html`Change the position of ${group(consumerGroup)}${partition === undefined ? ' on all partitions' : nothing}?`,
-  text: 'The group continues at another message. Other groups are not affected. Leases end, and retry counts are reset.',
-  button: ({ where }) => where === 'end' ? `Skip ${count(waiting, 'message')}` : 'Change position', danger: ({ where }) => where === 'end',
-  fields: [{ name: 'where', label: 'Continue at', options: [['', 'Choose…'], ['time', 'the first message since a time'], ['end', 'the end: skip all waiting messages']] },
-    { name: 'time', label: 'Time', type: 'datetime-local', when: ({ where }) => where === 'time' }],
-  about: partition === undefined ? 'the group or what it reads' : 'the group or the partition',
-  exists: async () => (await statesOf(where => call('GET', where), queue)).groups.some(one => one.consumerGroup === consumerGroup),
-  count: ({ where }) => ABOUT_POSITION[where](waiting),
-  request: ({ where, time }) => {
-    if (!where) throw new Error('Choose where the group continues.')
-    if (where === 'time' && !time) throw new Error('Choose a time.')
-    return ['POST', `api/v1/consumer-groups/${encode(consumerGroup)}/queues/${encode(queue)}${partition === undefined ? '' : `/partitions/${encode(partition)}`}/seek`, where === 'end' ? { toEnd: true } : { timestamp: new Date(time).toISOString() }]
-  },
-  told: answer => answer.success === false ? `Nothing changed: ${answer.error}` : 'Changed.'
-})
-
 function pauseOrResume(queue, { consumerGroup, waiting }, pauses) {
   const known = pauses.find(one => one.consumerGroup === consumerGroup && one.partition == null)
   return known ? html`<button class="plain" @click=${() => resume(known)}>Resume ${group(consumerGroup)}…</button>`
@@ -100,10 +76,9 @@ const COUNTED = ['waiting', 'running', 'retrying', 'dead']
 function groupRow(name, one, { states: { counts }, figures, capturedAt, pauses }, me) {
   // the state and the age come with the next figures
   const known = figures?.groups.find(other => other.consumerGroup === one.consumerGroup)
-  const unsettled = one.waiting + one.running + one.retrying
   return html`<tr><th scope="row">${group(one.consumerGroup)}${about(one) ? html`<small class="code" title=${about(one)}>${about(one)}</small>` : nothing}</th>${cell('State', known ? badge(known.state) : '–', 'w')}
     ${COUNTED.map(state => cell(STATES[state][0], one[state] ? html`<a href=${linkTo(name, state, one)} @click=${() => scrollTo(0, 0)}>${countOf(counts, one, state)}</a>` : 0, one[state] ? 'n' : 'n soft'))}${cell('Oldest', age(known?.oldestAt, capturedAt))}
-    <td class="do">${me.mayOperate ? html`<button class="plain" @click=${() => seek(name, one.consumerGroup, undefined, unsettled)}>Change position…</button>${pauseOrResume(name, one, pauses)}` : nothing}</td></tr>`
+    <td class="do">${me.mayOperate ? html`<button class="plain" @click=${() => seek(name, one.consumerGroup)}>Change position…</button>${pauseOrResume(name, one, pauses)}` : nothing}</td></tr>`
 }
 
 const groups = (name, data, me) => html`<table class="rows groups"><thead><tr><th scope="col">Group</th><th scope="col">State</th>${COUNTED.map(state => html`<th scope="col" class="n">${STATES[state][0]}</th>`)}<th scope="col" class="n">Oldest</th><th scope="col"><span class="hidden">Actions</span></th></tr></thead>
@@ -133,9 +108,9 @@ export const messages = (rows, ofQueue, blocking = []) => html`<table class="row
     ${cell('State', blocking.includes(one.offset) ? badge('failed', 'blocks') : status(one, rows), 'w')}${ofQueue ? cell('Partition', html`<a href=${to(['partitions', one.partitionId])}>${named(one.partition)}</a>`, 'place') : nothing}${cell('Offset', number(one.offset))}${cell('Pushed', when(one.createdAt))}</tr>`)}</tbody></table>`
 
 /** How far the search came, and how to go on. */
-const reach = ({ searched, encrypted, at, from, until, next }) => html`<p class="reach soft" role="status">Searched ${count(searched, 'message')} at ${moment(at)}${next
+const reach = ({ searched, unreadable, at, from, until, next }) => html`<p class="reach soft" role="status">Searched ${count(searched, 'message')} at ${moment(at)}${next
     ? until ? `, back to ${moment(until)}` : '' : `: all that are kept${from ? ` and were pushed since ${moment(from)}` : ''}`}.
-  ${encrypted ? `${count(encrypted, 'payload is', 'payloads are')} stored encrypted and cannot be searched. ` : nothing}
+  ${unreadable ? `${count(unreadable, 'payload')} could not be decrypted or read. ` : nothing}
   ${next ? html`<button @click=${searchOn}>Search on</button>` : from ? html`<button @click=${() => filter({ all: 1 })}>Search older messages</button>` : nothing}</p>`
 
 function searchOn() {
@@ -172,7 +147,7 @@ export function view(data, { path: [, name], query, me }) {
   const start = new Date(capturedAt).getTime() - 30 * 60_000
   return html`${heading(named(name), {
     above: html`<a href=${to(['queues'])}>Queues</a>`, beside: html`${figures ? badge(figures.state) : nothing}${kindOf(data.kind)}`,
-    actions: html`${me.mayOperate ? html`<button @click=${() => push(name, isWork)}>Push a message…</button>${isPaused ? nothing : html`<button @click=${() => pause({ queue: name }, chosenGroup(counts).waiting)}>${icon('pause')}Pause the queue…</button>`}` : nothing}
+    actions: html`${me.mayOperate ? html`<button @click=${() => push(name, isWork)}>Push a message…</button>${isPaused ? nothing : html`<button @click=${() => pause({ queue: name })}>${icon('pause')}Pause the queue…</button>`}` : nothing}
       ${me.mayAdminister ? html`<button class="danger-text" ?disabled=${isCancelling(name)} @click=${() => cancelJobs(name, isPaused, me)}>Cancel jobs…</button>
         <button class="danger-text" @click=${() => purge(name)}>Purge…</button>
         <button class="danger-text" @click=${() => remove(name)}>Delete…</button>` : nothing}`
@@ -181,7 +156,7 @@ export function view(data, { path: [, name], query, me }) {
     ${cancellation(name)}
     ${items.length ? attention(items, verdict.capturedAt) : nothing}
     ${byState(data.states, { query, me }, data.workers.workers, isWork)}
-    ${section('Groups', counts.unread ? unread(name, data.kind) : groups(name, data, me))}
+    ${section('Groups', counts.unread ? unread(name, data.kind) : groups(name, data, me), counts.truncated ? html`<span class="soft">only the first ${number(counts.groups.length)}</span>` : nothing)}
     ${section('Consumers', consumers(data.workers, figures, counts))}
     ${figures ? section('Traffic', html`${facts([['Oldest', age(figures.oldestAt, capturedAt)], ['In / min', number(figures.pushedPerMinute)], ['Out / min', number(figures.settledPerMinute)],
         ['Dead letters of all groups', figures.deadLetters ? html`<a href=${to(['dead-letters'], { queue: name })}>${capped(figures.deadLetters)}</a>` : 0],

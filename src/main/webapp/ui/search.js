@@ -1,6 +1,7 @@
 // One field finds queues, groups, partitions, messages, timers, keys, pages and commands.
 import { render } from './lib/lit-html.js'
 import { call, path } from './api.js'
+import { forget } from './dead-letter-search.js'
 import { dialog, openDialog } from './dialog.js'
 import { compact, group } from './format.js'
 import { pause, resume, subject } from './pauses.js'
@@ -9,7 +10,7 @@ import { remove } from './queue-actions.js'
 import { waiting } from './queues.js'
 import { route, to } from './route.js'
 import { create } from './schedules.js'
-import { html, icon, named, nothing } from './ui.js'
+import { html, icon, named, nothing, refresh } from './ui.js'
 
 const PLACES = { Overview: '#/', Queues: '#/queues', 'Dead letters': '#/dead-letters', Timers: '#/timers', Schedules: '#/schedules', Workers: '#/workers', Steps: '#/steps', Keys: '#/keys', Traces: '#/traces', System: '#/system',
   Storage: '#/storage', 'Audit log': '#/audit' }
@@ -28,17 +29,17 @@ function first(items, total, what, advice = 'Type more of the name.') {
 }
 
 async function urgentQueues(signal) {
-  const { queues, total } = await call('GET', path('api/v1/resources/backlogs', { limit: LIMIT }), undefined, signal)
+  const { queues, total } = await call('GET', path('api/v1/resources/backlogs', { limit: LIMIT }), undefined, { signal })
   return first(queues, total, 'queues', 'To search the messages of another, open it first.')
 }
 
 async function pausesOf(text, signal) {
-  const all = (await call('GET', 'api/v1/pauses', undefined, signal)).pauses.filter(one => one.queue.toLowerCase().includes(text.toLowerCase()))
+  const all = (await call('GET', 'api/v1/pauses', undefined, { signal })).pauses.filter(one => one.queue.toLowerCase().includes(text.toLowerCase()))
   return first(all, all.length, 'pauses').map(one => ({ icon: 'play', name: html`Resume ${subject(one)}…`, run: () => resume(one) }))
 }
 
 const ofQueues = (name, icon, run) => async (text, signal) => {
-  const ask = query => call('GET', path('api/v1/resources/backlogs', query), undefined, signal)
+  const ask = query => call('GET', path('api/v1/resources/backlogs', query), undefined, { signal })
   // a search also finds names of groups, and shows the most urgent queue first
   const [exact, some] = await Promise.all([text ? ask({ queue: text }) : { queues: [] }, ask({ search: text, limit: LIMIT })])
   return first([...exact.queues, ...some.queues.filter(one => one.queue !== text)], some.total, 'queues')
@@ -47,7 +48,7 @@ const ofQueues = (name, icon, run) => async (text, signal) => {
 
 /** Commands that want a name: the word that begins them, what they do, who may, and what it finds for a part of a name. */
 const VERBS = [
-  { word: 'pause', name: 'Pause a queue', icon: 'pause', may: me => me.mayOperate, find: ofQueues('Pause', 'pause', queue => pause({ queue: queue.queue }, waiting(queue))) },
+  { word: 'pause', name: 'Pause a queue', icon: 'pause', may: me => me.mayOperate, find: ofQueues('Pause', 'pause', queue => pause({ queue: queue.queue })) },
   { word: 'resume', name: 'Resume a queue', icon: 'play', may: me => me.mayOperate, find: pausesOf },
   { word: 'push', name: 'Push a message', icon: 'right', may: me => me.mayOperate, find: ofQueues('Push a message to', 'right', queue => push(queue.queue, queue.ordered === false)) },
   { word: 'delete', name: 'Delete a queue', icon: 'close', may: me => me.mayAdminister, find: ofQueues('Delete', 'close', queue => remove(queue.queue)) }
@@ -74,7 +75,7 @@ async function elsewhere(text, signal) {
   return names.map(name => ({ icon: 'search', name: html`Search the messages of ${named(name)}`, about: 'payloads', link: to(['queues', name], { tab: 'messages', text }) }))
 }
 
-const amongDeadLetters = text => ({ icon: 'dead', name: 'Search the dead letters', about: 'payloads and headers', link: to(['dead-letters'], { payloadContains: text }) })
+const amongDeadLetters = text => ({ icon: 'dead', name: 'Search the dead letters', about: 'payloads, headers and ids', link: to(['dead-letters'], { payloadContains: text }) })
 
 const may = verb => state.me !== null && verb.may(state.me)
 
@@ -86,12 +87,12 @@ async function type(text) {
   const [word, ...rest] = asked.split(/\s+/)
   const verb = VERBS.find(one => one.word === word.toLowerCase() && may(one))
   // Enter must not choose what an earlier text has found
-  Object.assign(state, { text, at: 0, verb, found: null, acts: [], offers: [], cut: null, isUnknown: false, waits: Boolean(asked) })
+  Object.assign(state, { text, at: 0, verb, found: null, acts: [], offers: [], cut: null, error: null, isEntered: false, isUnknown: false, waits: Boolean(asked) })
   draw()
   await new Promise(done => setTimeout(done, DELAY))
   if (signal.aborted) return
   try {
-    const [found, acts] = await Promise.all([asked && !(verb && rest.length) ? call('GET', path('api/v1/search', { q: asked }), undefined, signal) : null, verb ? verb.find(rest.join(' '), signal) : []])
+    const [found, acts] = await Promise.all([asked && !(verb && rest.length) ? call('GET', path('api/v1/search', { q: asked }), undefined, { signal }) : null, verb ? verb.find(rest.join(' '), signal) : []])
     Object.assign(state, { found, acts, error: null })
     state.isUnknown = Boolean(asked) && !(verb && rest.length) && !results().length
     if (found && state.me?.mayReadPayloads) state.offers = [amongDeadLetters(asked), ...state.isUnknown ? await elsewhere(asked, signal) : []]
@@ -101,6 +102,7 @@ async function type(text) {
     Object.assign(state, { error: e.message, waits: false })
   }
   draw()
+  if (state.isEntered && !signal.aborted && dialog.open && !state.error && results()[state.at]) choose(results()[state.at])
 }
 
 /** What can be chosen: {icon, name, about}, and a link, something to run, or a text that goes into the field. */
@@ -117,7 +119,7 @@ function results() {
     ...messages.map(one => ({ icon: 'traces', name: one.transactionId, about: html`message in ${named(one.queue)}, ${named(one.partition)}`, link: to(['messages', one.partitionId, one.transactionId], { offset: one.offset }) })),
     ...delayed.map(one => ({ icon: 'timers', name: one.transactionId, about: html`delayed message in ${named(one.queue)}`, link: to(['queues', one.queue], { state: 'delayed', id: one.messageId }) })),
     ...groups.map(one => ({ icon: 'workers', name: group(one), about: 'group', link: to(['queues'], { search: one }) })),
-    ...timers.map(one => ({ icon: 'timers', name: one.timerKey, about: html`timer for ${named(one.queue)}`, link: to(['timers'], { queue: one.queue }) })),
+    ...timers.map(one => ({ icon: 'timers', name: one.timerKey, about: html`timer for ${named(one.queue)}`, link: to(['timers'], { queue: one.queue, key: one.timerKey }) })),
     ...keys.map(one => ({ icon: 'keys', name: one.key, about: `key in ${one.namespace}`, link: to(['keys', one.namespace], { key: one.key }) })),
     ...pages, ...verbs.filter(one => !one.last),
     ...[...state.me?.mayOperate ? [{ icon: 'schedules', name: 'New schedule…', run: create }] : [], ...state.commands].filter(one => has(one.name)).map(one => ({ about: 'command', ...one })),
@@ -132,7 +134,12 @@ function choose({ link, run, text }) {
     input.focus()
     return type(text)
   }
-  if (link) location.hash = link
+  if (link) {
+    // the page may show this search already, with what it found then
+    forget()
+    if (location.hash === new URL(link, location).hash) refresh()
+    else location.hash = link
+  }
   dialog.close()
   run?.()
 }
@@ -147,6 +154,9 @@ function press(event, all) {
   } else if (event.key === 'Enter' && all[state.at]) {
     event.preventDefault()
     choose(all[state.at])
+  } else if (event.key === 'Enter' && state.waits) {
+    // after a paste, Enter comes before the results
+    state.isEntered = true
   }
 }
 

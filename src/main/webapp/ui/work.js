@@ -16,12 +16,12 @@ export const control = (id, one, action, more) =>
 const release = (id, one) => ask({
   title: html`Release all leases of ${group(one.consumerGroup)}?`, button: 'Release',
   text: html`${count(one.work.leased, 'message')} can be delivered to other consumers at once. The acks of consumers that are still alive are
-    rejected, and their work may be done twice.`,
+    rejected, and their work may be done twice. Leases that begin before you confirm are released too.`,
   request: () => control(id, one, 'release'), told: answer => `Released ${count(answer.released, 'message')}.`
 })
 const retry = (id, one) => ask({
   title: html`Retry all now for ${group(one.consumerGroup)}?`, button: 'Retry now',
-  text: `${count(one.work.retrying, 'message')} can be delivered with the next pops, without a back-off.`,
+  text: `${count(one.work.retrying, 'message')} can be delivered with the next pops, without a back-off. So can those that fail before you confirm.`,
   request: () => control(id, one, 'retry'), told: () => 'The next pops get the messages.'
 })
 export const skipOpen = (id, one, { transactionId, offset }) => ask({
