@@ -8,6 +8,7 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
@@ -45,10 +46,13 @@ final class SharedSteps {
         private final String body;
         private final String key;
         private final @Nullable String traceparent;
+        private final Optional<Completion> job;
         private final CountDownLatch ended = new CountDownLatch(1);
         private volatile Outcome outcome = Returned.MAYBE_APPLIED;
 
-        Entry(String body, String key, @Nullable String traceparent) {
+        /** @param job empty unless a handler has returned the step */
+        Entry(String body, String key, @Nullable String traceparent, Optional<Completion> job) {
+            this.job = job;
             this.body = body;
             this.key = key;
             this.traceparent = traceparent;
@@ -62,6 +66,16 @@ final class SharedSteps {
         @Override
         public Thread thread() {
             return thread;
+        }
+
+        @Override
+        public long jobTime() {
+            return job.map(Completion::jobTime).orElse(0L);
+        }
+
+        @Override
+        public boolean prefersOneCall() {
+            return job.filter(Completion::prefersOneCall).isPresent();
         }
 
         private String json() {

@@ -53,6 +53,7 @@ final class Submission {
     private Remedy remedy = Remedy.NONE;
     /** Only the first call may be shared. */
     private boolean sharesNextCall;
+    private Optional<Completion> job = Optional.empty();
     private int refusalsInARow;
     private List<String> plainerBodies = List.of();
 
@@ -81,8 +82,13 @@ final class Submission {
         return step;
     }
 
-    /** Lets a small step go with those of other threads. */
-    Submission sharingItsCall() {
+    /**
+     * Lets a small step go with those of other threads.
+     *
+     * @param completed empty unless a handler has returned the step
+     */
+    Submission sharingItsCall(Optional<Completion> completed) {
+        job = completed;
         sharesNextCall = body.length() <= SmallSteps.MAX_CHARACTERS && SmallSteps.hasSmallParts(step)
             && tree.path("pop").path("batch").asInt() <= SmallSteps.MAX_POPPED;
         return this;
@@ -210,7 +216,7 @@ final class Submission {
         }
         Calls.Way way = calls.way();
         sharesNextCall = false;
-        SharedSteps.Entry entry = new SharedSteps.Entry(sent, key, headers.get("traceparent"));
+        SharedSteps.Entry entry = new SharedSteps.Entry(sent, key, headers.get("traceparent"), job);
         return switch (calls.sharedSteps().send(calls, way, entry, () -> StepAnswer.of(calls.post(PATH, sent, headers, way)))) {
             case SharedSteps.Answered(StepAnswer answer) -> answer;
             case SharedSteps.Failed(IOException failure) -> throw failure;
