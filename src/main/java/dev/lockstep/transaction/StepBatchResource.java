@@ -22,6 +22,7 @@ import dev.lockstep.pop.Pops;
 import dev.lockstep.pop.StepPop;
 import dev.lockstep.pop.UndeliverablePops;
 import dev.lockstep.step.StepRefusedException;
+import dev.lockstep.transaction.StepBatchResponse.Decided;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -157,13 +158,13 @@ public class StepBatchResource {
         StepRefusedException refused = outcome.refused();
         if (refused != null) {
             return refused.code().equals(ErrorCode.STORAGE_FULL.wireName()) ? StepBatchResponse.SEND_ALONE
-                : StepResponse.refused(call.step(), refused);
+                : new Decided(StepResponse.refused(call.step(), refused));
         }
         StepPop pop = call.pop();
         if (pop == null) {
-            return StepResponse.told(call.step(), outcome.tell(), null);
+            return new Decided(StepResponse.told(call.step(), outcome.tell(), null));
         }
         Delivery delivery = pops.received(pop.request(), outcome.next(), ClientConnection.of(request));
-        return StepResponse.told(call.step(), outcome.tell(), PopResponse.of(pop.target(), pop.request(), delivery, pops));
+        return new Decided(StepResponse.told(call.step(), outcome.tell(), PopResponse.of(pop.target(), pop.request(), delivery, pops)));
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.transaction;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.lockstep.pop.UndeliverablePops.WithMessages;
 import java.util.List;
 import java.util.stream.Stream;
@@ -11,16 +12,19 @@ record StepBatchResponse(List<Entry> steps) implements WithMessages {
     static final Entry SEND_ALONE = new SendAlone(true);
 
     /** What has become of one step. */
-    sealed interface Entry permits StepResponse, SendAlone {
+    sealed interface Entry {
+    }
+
+    /** The step was committed or refused. */
+    record Decided(@JsonValue StepResponse response) implements Entry {
     }
 
     /** This request has not applied the step. A request of its own will, or will tell why not. */
     record SendAlone(boolean sendAlone) implements Entry {
     }
 
-    /** The steps that were committed or refused. */
     Stream<StepResponse> decided() {
-        return steps.stream().filter(StepResponse.class::isInstance).map(StepResponse.class::cast);
+        return steps.stream().filter(Decided.class::isInstance).map(entry -> ((Decided) entry).response());
     }
 
     @Override

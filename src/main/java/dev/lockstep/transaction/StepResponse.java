@@ -32,7 +32,7 @@ import java.util.UUID;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record StepResponse(UUID transactionId, boolean success, String reason, String error, List<Element> results,
-                    @JsonUnwrapped Precondition precondition, PopResponse pop) implements WithMessages, StepBatchResponse.Entry {
+                    @JsonUnwrapped Precondition precondition, PopResponse pop) implements WithMessages {
 
     /** What a failed precondition adds. */
     record Precondition(boolean ok, int failedIndex, String kvReason, long version, @JsonRawValue @JsonInclude String value) {

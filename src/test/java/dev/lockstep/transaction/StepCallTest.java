@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.lockstep.internal.SmallSteps;
 import dev.lockstep.platform.batch.Batches;
 import dev.lockstep.platform.security.Caller;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.Expiry;
+import dev.lockstep.step.SmallSteps;
 import dev.lockstep.step.Step;
 import dev.lockstep.step.Timer;
 import java.time.Duration;

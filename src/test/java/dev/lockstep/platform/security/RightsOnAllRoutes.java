@@ -20,14 +20,15 @@ interface RightsOnAllRoutes {
     String OPEN = "GET /(health|metrics.*|api/v1/me)|POST /api/v1/intake/hint";
     /** What the manual says of each role. The operations that match none of these name no queue. */
     String ANY = "GET /api/v1/resources/queues/\\{queue}";
-    String PUSHES = "POST /api/v1/(push|timers)";
+    /** The example of {@code transaction/batch} has only a push. */
+    String PUSHES = "POST /api/v1/(push|timers|transaction/batch)";
     /** The example of {@code pull/open} gives a new queue options and a lifetime, which a consumer may not. */
     String CONSUMES = "GET /api/v1/pop/queue/.*|POST /api/v1/(ack.*|lease/.*|pull/(?!open).*)";
     String READS = "GET /api/v1/(resources/(queues/.+|partitions.*|backlogs)|status(/queues/.+|/analytics)?|attention|workers|archive"
         + "|analytics/(dlq-signatures|partition-liveness|queue-lag|queue-ops|retention|worker-metrics|workload)"
         + "|bundles/.*|dlq.*|messages.*|timers.*|kv/.*"
         + "|schedules/.+|traces/\\{partitionId}.*)|POST /api/v1/(fetch.*|partitions/changed|resources/kv/list|consumer-groups/positions)";
-    String OPERATES = "POST /api/v1/(transaction.*|configure|kv|traces|pauses|dlq/.*replay|consumer-groups/.*/seek|resources/partitions/.*)"
+    String OPERATES = "POST /api/v1/(transaction|configure|kv|traces|pauses|dlq/.*replay|consumer-groups/.*/seek|resources/partitions/.*)"
         + "|POST /api/v1/pull/open|(POST|PUT|DELETE) /api/v1/(kv|timers|schedules|messages|pauses|resources/queues/[^/]+/delayed)/.+"
         + "|DELETE /api/v1/resources/queues/[^/]+/jobs/.+";
     String ADMINISTERS = "DELETE /api/v1/(dlq|archive|resources/queues/\\{queue}(/messages)?|consumer-groups/.*/queues/.*)"

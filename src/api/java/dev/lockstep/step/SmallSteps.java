@@ -1,10 +1,11 @@
-package dev.lockstep.internal;
+package dev.lockstep.step;
 
-import dev.lockstep.step.KeyOperation;
-import dev.lockstep.step.Step;
 import org.jspecify.annotations.NullMarked;
 
-/** Which steps the server commits together with others. A client sends only those in a call with others. */
+/**
+ * Which steps the server commits together with others. A client sends only those in a call with others. Lockstep's server and libraries
+ * use this class; applications need not.
+ */
 @NullMarked
 public final class SmallSteps {
     /** A batch does not make a larger step cheaper. */
