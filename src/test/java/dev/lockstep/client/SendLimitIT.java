@@ -86,8 +86,9 @@ class SendLimitIT {
         }
     }
 
-    /** Returns when every sender has sent or is waiting to. The answers are held back. */
+    /** Returns when every sender has sent or is waiting to. The answers are held back, and each send needs a call of its own. */
     private CompletableFuture<Void> crowd(Gateway gateway, Runnable send) {
+        gateway.without("/api/v1/transaction/batch");
         int before = gateway.steps();
         gateway.hold("\"queueName\":\"" + crowded.name());
         List<CompletableFuture<Void>> sends = IntStream.range(0, SENDERS).mapToObj(_ -> new CompletableFuture<Void>()).toList();
