@@ -24,7 +24,9 @@ public enum Stuck {
     /** Only Spring shows Lockstep a call's own transactions. Lists are left out where their connections would exceed the pool. */
     boolean appliesTo(Variant variant) {
         boolean needsSpring = this == IN_A_SOCKET_IN_TWO_OWN_TRANSACTIONS || this == IN_SQL_IN_ITS_OWN_TRANSACTION;
-        return !variant.has(Trait.JMS_CONTAINER) && (!needsSpring || variant.has(Trait.SPRING) && !variant.has(Trait.LISTS));
+        boolean exceedsPool = this == IN_ITS_OWN_TRANSACTION && variant.returnsStepForList();
+        return !variant.has(Trait.JMS_CONTAINER) && !exceedsPool
+            && (!needsSpring || variant.has(Trait.SPRING) && !variant.has(Trait.LISTS));
     }
 
     void awaitCall(Run run) {
