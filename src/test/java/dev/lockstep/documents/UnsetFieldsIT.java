@@ -145,8 +145,8 @@ class UnsetFieldsIT {
                 new Walk(operation.toString(), call, (scenario, one) -> send(operation, scenario, one), target(operation, call) + call)
                     .through(fields, destructive.contains(operation.toString()));
             }
-            // a bare array has the fields of operations
-            unvisited.removeIf(field -> field.startsWith("/body/*/"));
+            // a bare array has the fields of operations, and a step among several is read as one that comes alone
+            unvisited.removeIf(field -> field.startsWith("/body/*/") || field.startsWith("/body/steps/*/step/"));
             unvisited.forEach(field -> faults.add(operation + " " + field + " is in no example; add a body to MORE_BODIES"));
         }
         assertEquals("", String.join("\n", faults));
