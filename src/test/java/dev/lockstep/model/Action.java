@@ -98,6 +98,8 @@ enum Action {
         history.consumerRuns = true;
         if (history.consumers.areOfClient()) {
             new ClientRun(history, history.anyGroup()).work();
+        } else if (history.consumers == History.Consumers.STEP_LISTS) {
+            new StepListRun(history, history.anyGroup()).work();
         } else if (history.consumers == History.Consumers.LIST_HANDLERS) {
             new ListHandlerRun(history, history.anyGroup()).work();
         } else {
@@ -116,6 +118,8 @@ enum Action {
         if (history.queue.wire.needsPriorities()) {
             listUnsettled(history, group);
         }
+        JsonNode status = ok(history.queue.get("status", Map.of("queue", history.queue.name)));
+        require(status.get("messages").equals(status.at("/queues/0/messages")), "the sum differs from its only queue: %s", status);
     }
 
     private static void listUnsettled(History history, String group) {

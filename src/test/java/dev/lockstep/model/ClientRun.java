@@ -27,7 +27,7 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** Runs the client's transactional consumer. */
 final class ClientRun extends TransactionRun {
-    private static final LockstepClient CLIENT = new LockstepClient(URI.create("http://localhost:" + Integer.getInteger("test.http.port")));
+    static final LockstepClient CLIENT = new LockstepClient(URI.create("http://localhost:" + Integer.getInteger("test.http.port")));
     private final BlockingQueue<Ended> ended = new LinkedBlockingQueue<>();
     private final Semaphore mayGoOn = new Semaphore(0);
     private final List<Got> called = new ArrayList<>();
@@ -60,9 +60,7 @@ final class ClientRun extends TransactionRun {
     }
 
     private Consuming start(Transactor database) {
-        Subscription subscription = Subscription.to(history.queue.name, group.equals(Model.NO_GROUP) ? "" : group).leaseSeconds(600)
-            .where(group.equals(Model.FILTERED) ? history.model().filter.where : "")
-            .messagesPerTransaction(history.consumers == History.Consumers.CLIENT ? 1 : 3);
+        Subscription subscription = subscription().messagesPerTransaction(history.consumers == History.Consumers.CLIENT ? 1 : 3);
         Transactor watched = work -> {
             boolean isCommitted = false;
             try {

@@ -2,6 +2,7 @@ package dev.lockstep.model;
 
 import static dev.lockstep.model.Judge.require;
 
+import dev.lockstep.client.Subscription;
 import dev.lockstep.model.Ack.Status;
 import dev.lockstep.model.Task.Lease;
 import dev.lockstep.testing.SqlSession;
@@ -64,6 +65,12 @@ abstract class TransactionRun {
 
     /** Starts the consumer, passes at most so many transactions to {@link #judge}, and stops it. */
     abstract void consume(int transactions);
+
+    /** For the consumers of the client. */
+    Subscription subscription() {
+        return Subscription.to(history.queue.name, group.equals(Model.NO_GROUP) ? "" : group).leaseSeconds(600)
+            .where(group.equals(Model.FILTERED) ? history.model().filter.where : "");
+    }
 
     Ack resultOf(Got got) {
         return results.computeIfAbsent(got, any -> script.isEmpty() ? Ack.COMPLETED : script.remove(0));
