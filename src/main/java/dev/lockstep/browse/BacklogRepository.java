@@ -7,6 +7,7 @@ import dev.lockstep.group.Backlog;
 import dev.lockstep.group.Cohorts;
 import dev.lockstep.group.GroupTraitsRepository;
 import dev.lockstep.group.GroupTraitsRepository.Traits;
+import dev.lockstep.group.PlainQueues;
 import dev.lockstep.message.DelayedMessageRepository;
 import dev.lockstep.message.StoredMessages;
 import dev.lockstep.platform.database.Columns;
@@ -100,23 +101,24 @@ public class BacklogRepository extends PipelineRepository {
         cross join lateral (select name from lockstep.queue where id = l.queue_id offset 0) q
         order by l.unsettled desc, l.id""".formatted(Backlog.UNREAD, Backlog.firstCreated("l.id", "l.next_read"));
 
-    private static final String SPREAD = Cohorts.of(Backlog.OF_TENANT).forAges() + """
-        , lag as (
-            select queue_id, max(messages) as messages, extract(epoch from clock_timestamp() - min(oldest)) as age
-            from (select b.queue_id, sum(b.unsettled) as messages, min(""" + Backlog.OLDEST + """
-                      ) as oldest
-                  from backlog b
-                  where b.unsettled > 0
-                  group by b.queue_id, b.consumer_group) g
-            group by queue_id
-        )
+    private static final String LAG_OF_QUEUES = Cohorts.of(PlainQueues.OTHERS_AND_BEHIND).forAges() + """
+
+        select queue_id, max(messages) as messages, extract(epoch from clock_timestamp() - min(oldest)) as age
+        from (select b.queue_id, sum(b.unsettled) as messages, min(%s) as oldest
+              from backlog b
+              where b.unsettled > 0
+              group by b.queue_id, b.consumer_group) g
+        group by queue_id""".formatted(Backlog.OLDEST);
+
+    private static final String SPREAD = PlainQueues.among(Backlog.OF_TENANT) + """
+
         select coalesce(round(avg(age)), 0)::bigint as age_avg,
                coalesce(round(percentile_cont(0.5) within group (order by age)), 0)::bigint as age_median,
                coalesce(round(min(age)), 0)::bigint as age_min, coalesce(round(max(age)), 0)::bigint as age_max,
                coalesce(round(avg(messages)), 0)::bigint as messages_avg,
                coalesce(round(percentile_cont(0.5) within group (order by messages)), 0)::bigint as messages_median,
                coalesce(min(messages), 0)::bigint as messages_min, coalesce(max(messages), 0)::bigint as messages_max
-        from lag""";
+        from (%s) lag""".formatted(LAG_OF_QUEUES);
 
     private static final String LAGS = """
         , mean as materialized (

@@ -1,6 +1,7 @@
 package dev.lockstep.browse;
 
 import dev.lockstep.group.Cohorts;
+import dev.lockstep.group.PlainQueues;
 import dev.lockstep.platform.database.Conditions;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Sql;
@@ -17,16 +18,21 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 @ApplicationScoped
 public class QueueSumRepository extends PipelineRepository {
+    private static final String OF_INTRICATE = Cohorts.of(PlainQueues.OTHERS).forSums() + BacklogRepository.SLOWEST_OF_QUEUE + """
+
+        select t.queue_id, t.partitions, t.total, coalesce(s.unsettled, t.unread), s.leased
+        from %s t left join slowest s on s.queue_id = t.queue_id""".formatted(QueueBrowseRepository.PARTITION_SUMS);
+
     private static final String SUMS = """
 
         select ${columns}, count(*) as queues, coalesce(sum(t.partitions), 0)::bigint as partitions,
-            coalesce(sum(t.total), 0)::bigint as total, coalesce(sum(coalesce(s.unsettled, t.unread)), 0)::bigint as unsettled,
-            coalesce(sum(s.leased), 0)::bigint as leased, coalesce(sum(d.dead_letters), 0)::bigint as dead_letters
+            coalesce(sum(t.total), 0)::bigint as total, coalesce(sum(t.unsettled), 0)::bigint as unsettled,
+            coalesce(sum(t.leased), 0)::bigint as leased, coalesce(sum(d.dead_letters), 0)::bigint as dead_letters
         from lockstep.queue q
-        left join ${partitions} t on t.queue_id = q.id
-        left join slowest s on s.queue_id = q.id
+        left join (select queue_id, partitions, stored as total, unsettled, 0 as leased from plain_queue
+                   union all (${ofIntricate})) t on t.queue_id = q.id
         left join (select queue_id, count(*) as dead_letters from lockstep.dead_letter
-                   where queue_id in (select queue_id from chosen_queue) group by queue_id) d on d.queue_id = q.id
+                   where queue_id in (select queue_id from wanted_queue) group by queue_id) d on d.queue_id = q.id
         where q.tenant = ?${conditions}
         ${grouping}""";
 
@@ -79,9 +85,9 @@ public class QueueSumRepository extends PipelineRepository {
 
     private static String sql(QueueFilter filter, String columns, String grouping) {
         Conditions asked = filter.conditions();
-        return Cohorts.of(BacklogRepository.partitions(asked)).forSums() + BacklogRepository.SLOWEST_OF_QUEUE + Sql.of(SUMS)
+        return PlainQueues.among(BacklogRepository.partitions(asked)) + Sql.of(SUMS)
             .with("columns", columns)
-            .with("partitions", QueueBrowseRepository.PARTITION_SUMS)
+            .with("ofIntricate", OF_INTRICATE)
             .with("conditions", asked.sql())
             .with("grouping", grouping)
             .text();
