@@ -26,6 +26,8 @@ const table = rows => html`<table class="rows consumers"><thead><tr><th scope="c
 const handler = one => row(html`<span title=${one.handler}>${one.handler.split('.').at(-1)}</span>`, `in the server, ${one.mode}`,
   group(one.consumerGroup), nodeOf(one), one.started ? `${number(one.running)} of ${number(one.concurrency)} running` : 'stopped')
 
+export const SOME_POPS = 'a node has more waiting pops than it reports'
+
 const pops = (one, reader) => row('Pops over HTTP', target(one), reader, one.node, count(one.pops, 'is waiting', 'are waiting'))
 
 /** @param counts the queue's messages by state */

@@ -9,7 +9,7 @@ import { pushAgain } from './push.js'
 import { to } from './route.js'
 import { made, of, recorder, some } from './steps.js'
 import { traced } from './traces.js'
-import { badge, facts, heading, hidden, html, icon, mark, named, nothing, payload, section, when } from './ui.js'
+import { badge, cut, facts, heading, hidden, html, icon, mark, named, nothing, payload, section, when } from './ui.js'
 import { skipOpen } from './work.js'
 
 export async function load({ get, path: [, partition, transaction], query }) {
@@ -132,7 +132,8 @@ export function view(data, { me }) {
   })}
     <div class="two"><div>${section('Payload', message.payloadAvailable === false ? hidden(me) : payload(textOf(message)))}${message.headers ? section('Headers', payload(JSON.stringify(message.headers))) : nothing}</div>
     <div>${section('What happened', html`<ol class="events">${events(data).map(one => html`<li>${mark(one.state)}<div><b>${one.title}</b> ${one.text}${one.at ? html`<small>${when(one.at)}</small>` : nothing}</div></li>`)}</ol>
-      ${data.recorded ? nothing : html`<p class="soft">Steps are not recorded, so the messages that resulted from this one cannot be shown. ${recorder(false, me)}</p>`}`)}
+      ${data.recorded ? nothing : html`<p class="soft">Steps are not recorded, so the messages that resulted from this one cannot be shown. ${recorder(false, me)}</p>`}`,
+      cut(message.truncated, `only the first ${number(message.standings.length)} groups`))}
     ${section('Details', facts([['Offset', number(message.offset)], ['Message id', html`<span class="code">${message.id}</span>`], message.copies.length && ['Same transactionId', message.copies.slice(-LINKS).map((copy, i) => html`${i ? ', ' : ''}${place(message, copy)}`)], message.traceId && ['Trace id', html`<span class="code">${message.traceId}</span>`],
       message.traceparent && ['Trace context', html`<span class="code">${message.traceparent}</span>`], message.priority != null && ['Priority', number(message.priority)], message.expiresAt && ['Expiry', when(message.expiresAt)], message.isEncrypted && ['Stored', 'encrypted']]))}</div></div>`
 }

@@ -7,7 +7,7 @@ import { seek } from './position.js'
 import { listed, messages } from './queue.js'
 import { figuresOf } from './queues.js'
 import { to } from './route.js'
-import { badge, empty, heading, html, mark, named, nothing, section, svg, when } from './ui.js'
+import { badge, cut, empty, heading, html, mark, named, nothing, section, svg, when } from './ui.js'
 import { kindOf, openMessages, workActions, workStory } from './work.js'
 
 /** How many messages the strip has, and how many of them are before the first that waits. */
@@ -150,8 +150,9 @@ export function view(data, { path: [, id], me, query }) {
   return html`${heading(named(partition.partition), { above: html`<a href=${to(['queues'])}>Queues</a><a href=${to(['queues', partition.queue])}>${named(partition.queue)}</a>`, beside: html`<span class="soft">partition ${id}</span>${groups.some(one => one.work) ? kindOf({ ...data.figures, ordered: false }) : nothing}` })}
     ${paused(pauses, me)}
     ${groups.length ? html`<p class="story">${story(groups[0], id, partition)}</p>` : empty('Nobody has read this partition', `${count(last - partition.logStart, 'message is waiting', 'messages are waiting')} for the first pop.`)}
+    ${partition.truncated ? html`<p class="soft">Only the ${number(groups.length)} groups with the largest backlogs are shown.</p>` : nothing}
     ${groups.length ? html`<ul class="positions">${groups.map(one => position(one, data, window, me, id))}</ul>` : nothing}
     ${groups.some(one => !one.work) ? html`<div class="axis soft"><span>Offsets ${number(window[0])} to ${number(window[1] - 1)}${window[0] > partition.logStart ? `, ${number(window[0] - partition.logStart)} before them` : ''}${window[1] < last ? `, ${number(last - window[1])} after them` : ''}</span>
         <span class="legend lanes"><span class="settled">settled</span><span class="leased">running</span><span class="blocked">blocking</span><span class="waiting">waiting</span><span class="dead">dead</span>${groups.some(one => one.where) ? html`<span class="excluded">not for the group</span>` : nothing}${around.some(one => one.onlyGroup) ? html`<span class="replayed">replayed</span>` : nothing}</span></div>` : nothing}
-    ${section('Messages', around.length ? messages(around, false, groups.filter(blocks).map(one => one.blockedBy?.offset)) : empty('No messages', partition.lastPushedAt ? html`Everything is settled and deleted. The last push was ${when(partition.lastPushedAt)}.` : nothing), around.length === AROUND ? html`<span class="soft">the newest ${AROUND}</span>` : nothing)}`
+    ${section('Messages', around.length ? messages(around, false, groups.filter(blocks).map(one => one.blockedBy?.offset)) : empty('No messages', partition.lastPushedAt ? html`Everything is settled and deleted. The last push was ${when(partition.lastPushedAt)}.` : nothing), cut(around.length === AROUND, `the newest ${AROUND}`))}`
 }

@@ -1,7 +1,7 @@
 // One queue: its messages by state, who reads it, where it waits, what is in it, how it is set up.
 import { encode, now, path } from './api.js'
 import { cancelJobs, cancellation, isCancelling } from './cancel-jobs.js'
-import { consumers } from './consumers.js'
+import { SOME_POPS, consumers } from './consumers.js'
 import { age, byName, capped, compact, count, duration, group, moment, number } from './format.js'
 import { loadHistory, rangedChart } from './history.js'
 import { attention } from './overview.js'
@@ -13,7 +13,7 @@ import { optionsOf } from './queue-options.js'
 import { figuresOf } from './queues.js'
 import { filter, to } from './route.js'
 import { about, byState, countOf, linkTo, loadStates, STATES } from './states.js'
-import { badge, cell, empty, facts, heading, html, icon, mark, named, nothing, pages, preview, refresh, repeat, section, when } from './ui.js'
+import { badge, cell, cut, empty, facts, heading, html, icon, mark, named, nothing, pages, preview, refresh, repeat, section, when } from './ui.js'
 import { kindOf } from './work.js'
 
 const LIMIT = 25
@@ -156,8 +156,8 @@ export function view(data, { path: [, name], query, me }) {
     ${cancellation(name)}
     ${items.length ? attention(items, verdict.capturedAt) : nothing}
     ${byState(data.states, { query, me }, data.workers.workers, isWork)}
-    ${section('Groups', counts.unread ? unread(name, data.kind) : groups(name, data, me), counts.truncated ? html`<span class="soft">only the first ${number(counts.groups.length)}</span>` : nothing)}
-    ${section('Consumers', consumers(data.workers, figures, counts))}
+    ${section('Groups', counts.unread ? unread(name, data.kind) : groups(name, data, me), cut(counts.truncated, `only the first ${number(counts.groups?.length)}`))}
+    ${section('Consumers', consumers(data.workers, figures, counts), cut(data.workers.truncated, SOME_POPS))}
     ${figures ? section('Traffic', html`${facts([['Oldest', age(figures.oldestAt, capturedAt)], ['In / min', number(figures.pushedPerMinute)], ['Out / min', number(figures.settledPerMinute)],
         ['Dead letters of all groups', figures.deadLetters ? html`<a href=${to(['dead-letters'], { queue: name })}>${capped(figures.deadLetters)}</a>` : 0],
         ['As of', `${age(capturedAt)} ago`]])}

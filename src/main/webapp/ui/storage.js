@@ -3,7 +3,7 @@ import { durationText } from './durations.js'
 import { bytes, duration, number } from './format.js'
 import { purge, retain } from './queue-actions.js'
 import { to } from './route.js'
-import { badge, cell, empty, facts, heading, html, mark, named, nothing, section } from './ui.js'
+import { badge, cell, cut, empty, facts, heading, html, mark, named, nothing, section } from './ui.js'
 
 const TABLES = 8
 
@@ -39,5 +39,6 @@ export const view = (data, { me }) => html`${heading('Storage', { beside: html`<
   ${facts([...data.cell ? totals(data.cell) : [], ['Dead letter retention', kept(data.deadLetterRetentionSeconds)],
     ['Archive retention', kept(data.archiveRetentionSeconds)]])}
   ${section('Largest queues', data.queues.length ? queueTable(data.queues, me)
-    : empty('No messages were found', 'Queues appear here with the next measurement after a push.'))}
-  ${data.cell ? section('Largest tables', tableTable(data.cell.tables)) : nothing}`
+    : empty('No messages were found', 'Queues appear here with the next measurement after a push.'),
+    cut(data.truncated, `only the ${number(data.queues.length)} largest`))}
+  ${data.cell ? section('Largest tables', tableTable(data.cell.tables), cut(data.cell.tables.length > TABLES, `only the ${TABLES} largest`)) : nothing}`

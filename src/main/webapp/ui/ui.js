@@ -60,6 +60,8 @@ export const heading = (title, { above, beside, actions } = {}) => html`<header 
   ${above ? html`<nav aria-label="Breadcrumb">${above}</nav>` : nothing}
   <h1 tabindex="-1">${title}</h1>${beside ?? nothing}<div class="actions">${actions ?? nothing}</div></header>`
 export const section = (title, content, beside) => html`<section><div class="bar"><h2>${title}</h2>${beside ?? nothing}</div>${content}</section>`
+/** Says beside a list that it is not complete. */
+export const cut = (isCut, words) => isCut ? html`<span class="soft">${words}</span>` : nothing
 export const facts = entries => html`<dl class="facts">${entries.filter(Boolean).map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>`
 
 /** What to see where there is nothing, and how to get something there. */

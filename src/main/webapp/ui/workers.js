@@ -1,13 +1,13 @@
 // Who works: handlers inside the servers, and consumers over HTTP.
-import { nodeOf, waitingPopsTable } from './consumers.js'
+import { SOME_POPS, nodeOf, waitingPopsTable } from './consumers.js'
 import { age, duration, group, number } from './format.js'
 import { to } from './route.js'
-import { cell, empty, heading, html, mark, named, nothing, repeat, section, when } from './ui.js'
+import { cell, cut, empty, heading, html, mark, named, nothing, repeat, section, when } from './ui.js'
 
 export async function load({ get }) {
-  const { workers, waitingPops } = await get('api/v1/workers')
+  const { workers, waitingPops, truncated } = await get('api/v1/workers')
   const consumers = await get('api/v1/analytics/worker-metrics')
-  return { workers, consumers: consumers.workers, waitingPops }
+  return { workers, consumers: consumers.workers, waitingPops, truncated }
 }
 
 const handlers = workers => html`<table class="rows"><thead><tr><th scope="col">Handler</th><th scope="col">Reads</th><th scope="col">Node</th><th scope="col" class="n">Running</th><th scope="col" class="n">Handled</th><th scope="col" class="n">Failed</th><th scope="col">Last failure</th></tr></thead>
@@ -22,9 +22,10 @@ const leases = consumers => html`<table class="rows"><thead><tr><th scope="col">
   <tbody>${repeat(consumers, one => JSON.stringify([one.queue, one.consumerGroup]), one => html`<tr data-row><th scope="row"><a href=${to(['queues', one.queue])}>${named(one.queue)}</a> → ${group(one.consumerGroup)}</th>
     ${cell('Leases', number(one.leases))}${cell('Messages', number(one.messages))}${cell('Held for', duration(one.heldSeconds))}${cell('Next lease ends', when(one.nextExpiry))}${cell('Attempt', number(one.deliveryAttempts))}</tr>`)}</tbody></table>`
 
-export function view({ workers, consumers, waitingPops }) {
+export function view({ workers, consumers, waitingPops, truncated }) {
   return html`${heading('Workers')}
     ${section('Handlers in the server', workers.length ? html`${handlers(workers)}${advice(workers)}` : empty('No handler is deployed', 'A handler is Java code in the server that gets each message of a queue in one transaction.'))}
     ${section('Consumers over HTTP', consumers.length ? leases(consumers) : empty('No active leases over HTTP', 'A consumer appears here while it has popped messages that it has not settled.'))}
-    ${section('Waiting pops', waitingPops.length ? waitingPopsTable(waitingPops) : empty('No consumer is long polling', 'A consumer appears here while its pop waits for a message.'))}`
+    ${section('Waiting pops', waitingPops.length ? waitingPopsTable(waitingPops) : empty('No consumer is long polling', 'A consumer appears here while its pop waits for a message.'),
+      cut(truncated, SOME_POPS))}`
 }

@@ -21,6 +21,7 @@ import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.Sql;
 import dev.lockstep.platform.database.SqlArray;
 import dev.lockstep.platform.json.WireTime;
+import dev.lockstep.platform.rest.Listed;
 import dev.lockstep.step.Push;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -47,7 +48,7 @@ public class DeliveryStatusRepository extends PipelineRepository {
     private static final int AROUND = 60;
     /** The most pairs of a message and a group that {@link #states} looks at. */
     private static final int MAX_PAIRS = 5000;
-    /** The most groups of a message that lists and details show. */
+    /** The most groups of a message that its details show. */
     private static final long MAX_GROUPS = 1000;
 
     private static final String GROUPS = """
@@ -146,8 +147,8 @@ public class DeliveryStatusRepository extends PipelineRepository {
     }
 
     /** For each group that reads the partition or is registered on its queue. */
-    List<DeliveryStatus> ofMessage(long partitionId, long offset) {
-        return ofMessages(List.of(new MessageKey(partitionId, offset)), MAX_GROUPS);
+    Listed<DeliveryStatus> ofMessage(long partitionId, long offset) {
+        return Listed.of(ofMessages(List.of(new MessageKey(partitionId, offset)), MAX_GROUPS + 1), MAX_GROUPS);
     }
 
     private List<DeliveryStatus> ofMessages(List<MessageKey> messages, long maxGroups) {
@@ -165,7 +166,7 @@ public class DeliveryStatusRepository extends PipelineRepository {
     /** The state of each message over all groups. Null if there are too many groups. */
     @Nullable List<State> states(List<MessageView> messages) {
         Map<Long, List<String>> groups =
-            groups(messages.stream().map(DeliveryStatusRepository::partitionId).collect(Collectors.toSet()), MAX_GROUPS);
+            groups(messages.stream().map(DeliveryStatusRepository::partitionId).collect(Collectors.toSet()), MAX_PAIRS + 1);
         List<Pair> pairs = messages.stream().flatMap(message -> groups.getOrDefault(partitionId(message), List.of()).stream()
             .map(group -> new Pair(partitionId(message), group, message.offset()))).limit(MAX_PAIRS + 1L).toList();
         if (pairs.size() > MAX_PAIRS) {

@@ -15,6 +15,7 @@ import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.database.TransactionIds;
 import dev.lockstep.platform.json.WireTime;
+import dev.lockstep.platform.rest.Listed;
 import dev.lockstep.queue.Queue;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -105,10 +106,11 @@ public class MessageDetailRepository extends PipelineRepository {
             row.getLong("retry_count")), partitionId, offset);
         run(pipeline);
         Queue queue = entities.find(Queue.class, message.queueId());
+        Listed<DeliveryStatus> ofGroups = standings.ofMessage(partitionId, offset);
         return new MessageDetail(message.view(), failure.first().map(Failure::error).orElse(null),
             failure.first().map(Failure::detail).orElse(null),
             failure.first().map(Failure::retries).orElse(0L), queue == null ? null : queue.options(),
             Readers.of(message.progress().queueMode(), message.progress().groups()), groups.list(), copies.list(),
-            standings.ofMessage(partitionId, offset));
+            ofGroups.rows(), ofGroups.truncated());
     }
 }

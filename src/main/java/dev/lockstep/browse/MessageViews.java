@@ -86,10 +86,11 @@ public final class MessageViews {
      * @param retryCount of its newest dead letter, 0 without one
      * @param copies the other messages of the partition with its transactionId, in their order; at most 100
      * @param standings of all groups of the queue, also of those without a position on the partition
+     * @param truncated whether {@code standings} and {@code consumerGroups} leave groups out
      */
     public record MessageDetail(@JsonUnwrapped MessageView message, @Nullable String errorMessage, @Nullable String errorDetail,
             long retryCount, @Nullable QueueOptions queueConfig, Readers mode, List<GroupProgress> consumerGroups, List<Copy> copies,
-        List<DeliveryStatus> standings) {
+        List<DeliveryStatus> standings, boolean truncated) {
     }
 
     /**

@@ -17,6 +17,7 @@ import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Rows;
 import dev.lockstep.platform.json.WireTime;
+import dev.lockstep.platform.rest.Listed;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -31,6 +32,8 @@ import java.util.UUID;
 /** Reads one partition and what its groups do with it. Nothing is locked. */
 @ApplicationScoped
 public class PartitionBrowseRepository extends PipelineRepository {
+    private static final int MAX_GROUPS = 1000;
+
     private static final String PARTITION = """
         select p.id, q.name as queue, p.name as partition, p.log_start, p.next_offset, nullif(p.last_created_at, 'epoch') as pushed_at
         from lockstep.partition p join lockstep.queue q on q.id = p.queue_id
@@ -103,7 +106,8 @@ public class PartitionBrowseRepository extends PipelineRepository {
                   when 'prefix' then coalesce(substring(p.name from '^[^/]*/'), p.name) else '=' || coalesce(m.limit_key::text, '') end) l
             on q.max_leased + q.rate_limit > 0
         order by b.unsettled desc, b.consumer_group
-        limit 1000""".formatted(HELD_UNTIL, AtWork.cursor("k", "clock_timestamp()"), AtWork.openMessage("k", "clock_timestamp()"));
+        limit %d""".formatted(HELD_UNTIL, AtWork.cursor("k", "clock_timestamp()"), AtWork.openMessage("k", "clock_timestamp()"),
+            MAX_GROUPS + 1);
 
     private static final String OPEN = """
         select o.*
@@ -126,11 +130,15 @@ public class PartitionBrowseRepository extends PipelineRepository {
         pipeline.query(OPEN, row -> open.computeIfAbsent(row.getString("consumer_group"), any -> new ArrayList<>()).add(open(row)),
             partitionId);
         Rows<GroupView> groups = pipeline.query(GROUPS, row -> row.getBoolean("is_work") ? workers(row, open) : group(row), partitionId);
-        Rows<PartitionView> partition = pipeline.query(PARTITION, row -> new PartitionView(row.getString("id"), row.getString("queue"),
-            row.getString("partition"), row.getLong("log_start"), row.getLong("next_offset"),
-            WireTime.micros(Columns.instant(row, "pushed_at")), groups.list(), null, null), partitionId, tenant);
+        Rows<PartitionView> partition = pipeline.query(PARTITION, row -> partition(row, Listed.of(groups.list(), MAX_GROUPS)), partitionId,
+            tenant);
         run(pipeline);
         return partition.first();
+    }
+
+    private static PartitionView partition(ResultSet row, Listed<GroupView> groups) throws SQLException {
+        return new PartitionView(row.getString("id"), row.getString("queue"), row.getString("partition"), row.getLong("log_start"),
+            row.getLong("next_offset"), micros(row, "pushed_at"), groups.rows(), groups.truncated(), null, null);
     }
 
     /** The names of a partition and its queue; empty if it does not exist. */

@@ -32,15 +32,16 @@ public final class PartitionViews {
      *
      * @param logStart the first offset that retention has left
      * @param lastPushedAt null before the first push
+     * @param truncated whether {@code groups} leaves out some with smaller backlogs
      * @param excluded by filtered group, the offsets near the slowest position that it does not get; absent unless it was asked for
      * @param dead the same for the offsets that a group has given up
      */
     public record PartitionView(String partitionId, String queue, String partition, long logStart, long nextOffset,
-            @Nullable String lastPushedAt, List<GroupView> groups,
+            @Nullable String lastPushedAt, List<GroupView> groups, boolean truncated,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, List<Long>> excluded,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, List<Long>> dead) {
         PartitionView with(@Nullable Map<String, List<Long>> notFor, @Nullable Map<String, List<Long>> givenUp) {
-            return new PartitionView(partitionId, queue, partition, logStart, nextOffset, lastPushedAt, groups, notFor, givenUp);
+            return new PartitionView(partitionId, queue, partition, logStart, nextOffset, lastPushedAt, groups, truncated, notFor, givenUp);
         }
     }
 

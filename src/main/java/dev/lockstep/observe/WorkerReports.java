@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.lockstep.platform.database.Transactions;
 import dev.lockstep.platform.job.PeriodicJob;
+import dev.lockstep.platform.rest.Listed;
 import dev.lockstep.ready.ReadinessIndexes;
 import dev.lockstep.ready.ReadinessIndexes.Waiting;
 import dev.lockstep.worker.HandlerActivity.Report;
@@ -39,7 +40,7 @@ public class WorkerReports implements PeriodicJob {
     private static final ObjectMapper JSON = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     /** The handlers and the waiting pops of a node, as they were at an instant of the database's clock. */
-    record NodeReport(String node, Instant at, List<Report> handlers, List<Waiting> pops) {
+    record NodeReport(String node, Instant at, List<Report> handlers, Listed<Waiting> pops) {
     }
 
     @Inject
@@ -95,8 +96,9 @@ public class WorkerReports implements PeriodicJob {
         reportedAt = System.nanoTime();
     }
 
+    /** One target beyond the limit tells readers that there are more. */
     private List<Waiting> pops() {
-        return readiness.allWaiting().stream().limit(MAX_TARGETS).toList();
+        return readiness.allWaiting().stream().limit(MAX_TARGETS + 1).toList();
     }
 
     private boolean isListed() {
@@ -136,9 +138,9 @@ public class WorkerReports implements PeriodicJob {
         List<Report> own = runtime.reports();
         return transactions.call(() -> {
             List<NodeReport> all = new ArrayList<>();
-            all.add(new NodeReport(self, nodes.now(), own, pops()));
+            all.add(new NodeReport(self, nodes.now(), own, Listed.of(pops(), MAX_TARGETS)));
             nodes.others(self).forEach(node -> all.add(new NodeReport(node.node(), node.reportedAt(), read(node.handlers(), REPORTS),
-                read(node.waitingPops(), POPS))));
+                Listed.of(read(node.waitingPops(), POPS), MAX_TARGETS))));
             return all;
         });
     }

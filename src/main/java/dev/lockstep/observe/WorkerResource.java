@@ -37,7 +37,8 @@ public class WorkerResource {
     @Inject
     private CurrentCaller caller;
 
-    public record Workers(List<WorkerView> workers, List<NodePops> waitingPops) {
+    /** The handlers and waiting pops of all nodes. {@code truncated} says that a node has more waiting pops than it reports. */
+    public record Workers(List<WorkerView> workers, List<NodePops> waitingPops, boolean truncated) {
     }
 
     /**
@@ -97,12 +98,14 @@ public class WorkerResource {
         boolean seesAll = caller.rights().hasPlainRole();
         List<NodeReport> nodes = reports.all();
         Instant heardSince = nodes.get(0).at().minus(SILENT);
+        List<NodeReport> alive = nodes.stream().filter(node -> node.at().isAfter(heardSince)).toList();
         return new Workers(
             nodes.stream().flatMap(node -> node.handlers().stream().map(handler -> WorkerView.of(node, handler)))
                 .filter(handler -> isDefault && (asked == null || asked.equals(handler.queue()))).toList(),
-            nodes.stream().filter(node -> node.at().isAfter(heardSince)).flatMap(node -> node.pops().stream()
+            alive.stream().flatMap(node -> node.pops().rows().stream()
                 .filter(some -> some.tenant().equals(tenant) && (asked == null || (some.queue() == null ? seesAll : asked.equals(some.queue()))))
                 .map(some -> new NodePops(isDefault ? node.node() : node.node().substring(node.node().lastIndexOf('-') + 1), some.queue(),
-                    some.partition(), some.namespace(), some.task(), some.group(), some.pops()))).toList());
+                    some.partition(), some.namespace(), some.task(), some.group(), some.pops()))).toList(),
+            alive.stream().anyMatch(node -> node.pops().truncated()));
     }
 }

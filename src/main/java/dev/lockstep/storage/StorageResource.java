@@ -5,6 +5,7 @@ import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
+import dev.lockstep.platform.rest.Listed;
 import dev.lockstep.platform.security.AccessLevel;
 import dev.lockstep.platform.security.CurrentCaller;
 import dev.lockstep.platform.security.QueueFrom;
@@ -45,9 +46,13 @@ public class StorageResource {
     @Inject
     private CurrentCaller caller;
 
-    /** The caller's largest queues. Only the default tenant learns about the whole {@code cell}. A retention of 0 is for ever. */
+    /**
+     * The caller's largest queues. Only the default tenant learns about the whole {@code cell}. A retention of 0 is for ever.
+     *
+     * @param truncated whether {@code queues} leaves smaller ones out
+     */
     public record StorageReport(@Nullable String shortage, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable CellUsage cell,
-                                List<QueueUsage> queues, long deadLetterRetentionSeconds, long archiveRetentionSeconds) {
+                                List<QueueUsage> queues, boolean truncated, long deadLetterRetentionSeconds, long archiveRetentionSeconds) {
     }
 
     /** What all tenants of a cell store. A budget of 0 is none. */
@@ -59,8 +64,8 @@ public class StorageResource {
     public StorageReport report() {
         Measurement latest = job.latest().orElseThrow(() -> new Refusal(ErrorCode.RETRY, "the storage has not been measured yet"));
         CellUsage cell = new CellUsage(latest.usedBytes(), latest.fileBytes(), latest.growthPerDay(), job.budget(), latest.tables());
-        return new StorageReport(storage.shortage().orElse(null), caller.get().isOperator() ? cell : null,
-            job.queues(caller.get().tenant()).stream().limit(MAX_QUEUES).toList(), settings.number(Setting.DEAD_LETTER_RETENTION_S),
-            settings.number(Setting.ARCHIVE_RETENTION_S));
+        Listed<QueueUsage> queues = Listed.of(job.queues(caller.get().tenant()), MAX_QUEUES);
+        return new StorageReport(storage.shortage().orElse(null), caller.get().isOperator() ? cell : null, queues.rows(),
+            queues.truncated(), settings.number(Setting.DEAD_LETTER_RETENTION_S), settings.number(Setting.ARCHIVE_RETENTION_S));
     }
 }

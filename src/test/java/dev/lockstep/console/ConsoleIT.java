@@ -32,8 +32,8 @@ import org.openqa.selenium.Keys;
 @ArquillianTest
 @RunAsClient
 @EnabledIf(value = "dev.lockstep.console.Browser#isWanted", disabledReason = "there is no chromium or no chromedriver on the PATH")
-class ConsoleIT implements AfterAnOutage, BadDeployment, BehindProxies, ConfirmedActions, FindingFailedJobs, KeysAndTimers, QueueJobs,
-        QueueStates, TrueToTheData, UpToDate, WaitingTimers {
+class ConsoleIT implements AfterAnOutage, BadDeployment, BehindProxies, ConfirmedActions, CutLists, FindingFailedJobs, KeysAndTimers,
+        QueueJobs, QueueStates, TrueToTheData, UpToDate, WaitingTimers {
     private static final String ODD = "a \"b\"/c&d='e' <script>alert(1)</script> \uD83D\uDED2";
     /** No name of another test has it. */
     private static final String SOUGHT = Broker.unique("sought");

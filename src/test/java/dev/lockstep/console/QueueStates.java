@@ -140,6 +140,7 @@ interface QueueStates {
         browser().awaitText(".events", "as offset 1");
         browser().press("Cancel…");
         browser().await("dialog[open]");
+        browser().awaitText("dialog", "If a later message has it by the time you confirm, that one is cancelled instead.");
         browser().picture("cancel-dialog");
         browser().press("Cancel the message");
         browser().awaitText(".events", "g does not receive it: it was cancelled");

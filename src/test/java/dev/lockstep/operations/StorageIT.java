@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -88,6 +89,19 @@ class StorageIT implements OperatedServer {
         database().execute("update lockstep.message_archive set archived_at = now() - (115 + 5 * message_offset) * interval '1 minute'");
         for (String route : List.of("dlq", "archive")) {
             eventually().untilAsserted(() -> assertEquals(List.of("young"), get(route + "?queue=" + queue).findValuesAsText("payload")));
+        }
+    }
+
+    @Test
+    void saysThatOnlyTheLargestQueuesAreListed() {
+        List<String> queues = IntStream.range(0, 101).mapToObj(i -> queue + "-" + i).toList();
+        assertEquals("false", get("resources/storage").get("truncated").asText());
+        server.http().post("/api/v1/push", Map.of("items", queues.stream().map(name -> Map.of("queue", name, "payload", 1)).toList()));
+        try {
+            JsonNode report = eventually().until(() -> get("resources/storage"), now -> now.get("truncated").asBoolean());
+            assertEquals(100, report.get("queues").size());
+        } finally {
+            queues.forEach(name -> server.http().delete("/api/v1/resources/queues/" + name));
         }
     }
 
