@@ -81,6 +81,7 @@
         <artifactId>maven-javadoc-plugin</artifactId><version>3.12.0</version>
         <configuration>
           <doclint>all,-missing</doclint>
+          <excludePackageNames>dev.lockstep.spring.internal:dev.lockstep.spring.internal.*</excludePackageNames>
           <detectJavaApiLink>false</detectJavaApiLink>
           <quiet>true</quiet>
         </configuration>

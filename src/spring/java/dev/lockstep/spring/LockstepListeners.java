@@ -1,7 +1,12 @@
 package dev.lockstep.spring;
 
 import dev.lockstep.client.RemoteLockstep.Consuming;
-import dev.lockstep.spring.ListenerDiscovery.Listener;
+import dev.lockstep.spring.internal.Recording;
+import dev.lockstep.spring.internal.startup.Declarations;
+import dev.lockstep.spring.internal.startup.ListenerDiscovery;
+import dev.lockstep.spring.internal.startup.ListenerDiscovery.Listener;
+import dev.lockstep.spring.internal.startup.ListenerStarter;
+import dev.lockstep.spring.internal.startup.ListenerStops;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -41,7 +46,7 @@ public final class LockstepListeners implements SmartInitializingSingleton, Smar
 
     @Override
     public synchronized void afterSingletonsInstantiated() {
-        if (!LockstepRecording.isIn(discovery.beans().factory())) {
+        if (!Recording.isIn(discovery.beans().factory())) {
             listeners = discovery.listeners();
             if (!listeners.isEmpty()) {
                 declarations.watch(consumers.keySet());
@@ -146,7 +151,7 @@ public final class LockstepListeners implements SmartInitializingSingleton, Smar
 
     private List<Listener> withId(String id) {
         List<Listener> found = listeners.stream().filter(one -> one.name().equals(id)).toList();
-        Assert.isTrue(!found.isEmpty() || LockstepRecording.isIn(discovery.beans().factory()),
+        Assert.isTrue(!found.isEmpty() || Recording.isIn(discovery.beans().factory()),
             () -> "no listener has the id " + id + "; the ids are " + ids());
         return found;
     }

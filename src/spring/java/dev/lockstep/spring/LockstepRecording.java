@@ -1,9 +1,9 @@
 package dev.lockstep.spring;
 
+import dev.lockstep.spring.internal.json.PayloadConverters;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.NullMarked;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.annotation.Bean;
@@ -39,9 +39,5 @@ public final class LockstepRecording {
 
     private static PayloadConverter payloads(ConfigurableListableBeanFactory beans) {
         return beans.getBeanProvider(PayloadConverter.class).getIfAvailable(() -> PayloadConverters.of(beans));
-    }
-
-    static boolean isIn(ListableBeanFactory beans) {
-        return beans.getBeanNamesForType(RecordedPushes.class, true, false).length > 0;
     }
 }

@@ -1,6 +1,10 @@
 package dev.lockstep.spring;
 
 import dev.lockstep.client.RemoteLockstep;
+import dev.lockstep.spring.internal.observation.Observations;
+import dev.lockstep.spring.internal.observation.Telemetry;
+import dev.lockstep.spring.internal.transaction.PushContext;
+import dev.lockstep.spring.internal.transaction.SqlPushes;
 import dev.lockstep.step.Json;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Timer;

@@ -9,7 +9,8 @@ import org.springframework.jdbc.UncategorizedSQLException;
 public final class QueueFullDataAccessException extends UncategorizedSQLException {
     private static final long serialVersionUID = 1;
 
-    QueueFullDataAccessException(SQLException refusal) {
+    /** Wraps the database's refusal of a push. */
+    public QueueFullDataAccessException(SQLException refusal) {
         super("push", null, refusal);
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.spring;
 
+import dev.lockstep.spring.internal.transaction.PushContext;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Timer;
 import java.util.ArrayDeque;

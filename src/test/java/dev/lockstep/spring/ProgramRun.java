@@ -6,6 +6,7 @@ import dev.lockstep.spring.Program.Statement;
 import dev.lockstep.spring.Program.Writer;
 import dev.lockstep.spring.ProgramBooks.Declared;
 import dev.lockstep.spring.ProgramBooks.Entry;
+import dev.lockstep.spring.internal.Causes;
 import dev.lockstep.step.Timer;
 import jakarta.persistence.EntityManager;
 import java.sql.Connection;

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.spring.internal.transaction.CallTransactions;
+import dev.lockstep.spring.internal.transaction.ThreadTransactions;
 import dev.lockstep.testing.Quiet;
 import dev.lockstep.testing.TestQueue;
 import jakarta.persistence.EntityManagerFactory;

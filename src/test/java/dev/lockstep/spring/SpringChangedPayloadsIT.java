@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.lockstep.spring.internal.json.PayloadConverters;
 import dev.lockstep.step.ChangedPayloads;
 import dev.lockstep.step.Json;
 import dev.lockstep.testing.Http;

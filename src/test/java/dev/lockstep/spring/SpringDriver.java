@@ -16,7 +16,7 @@ import dev.lockstep.consumer.job.JobContext;
 import dev.lockstep.consumer.job.JobRow;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.queues.Queues;
-import dev.lockstep.spring.ListenerDiscovery.Listener;
+import dev.lockstep.spring.internal.startup.ListenerDiscovery.Listener;
 import dev.lockstep.worker.spi.HandlerResult;
 import dev.lockstep.worker.spi.Mode;
 import jakarta.persistence.EntityManager;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.spring.internal.observation.Observations;
 import dev.lockstep.step.Ack;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.TestQueue;

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.spring.SpringAfterCompletionIT.Events;
 import dev.lockstep.spring.SpringAfterCompletionIT.Later;
+import dev.lockstep.spring.internal.transaction.ConnectionState;
 import dev.lockstep.testing.SqlSession;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;

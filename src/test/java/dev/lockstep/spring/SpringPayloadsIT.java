@@ -15,6 +15,8 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import dev.lockstep.spring.internal.json.Jackson2Converter;
+import dev.lockstep.spring.internal.json.Jackson3Converter;
 import dev.lockstep.step.Json;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;

@@ -9,6 +9,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.lockstep.client.LockstepClient;
 import dev.lockstep.client.StepHandler;
 import dev.lockstep.client.TransactionalHandler.Transaction;
+import dev.lockstep.spring.internal.startup.ListenerDiscovery;
 import dev.lockstep.step.Step;
 import dev.lockstep.testing.TestDatabase;
 import dev.lockstep.testing.TestQueue;

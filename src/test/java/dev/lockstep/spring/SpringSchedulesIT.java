@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.client.LockstepClient;
 import dev.lockstep.client.Recurrence;
 import dev.lockstep.client.ScheduleState;
+import dev.lockstep.spring.internal.startup.Declarations;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Timer;
 import dev.lockstep.testing.Broker;

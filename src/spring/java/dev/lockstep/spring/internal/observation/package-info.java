@@ -1,0 +1,2 @@
+/** Traces and metrics of pushes and listeners. */
+package dev.lockstep.spring.internal.observation;
