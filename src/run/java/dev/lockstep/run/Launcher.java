@@ -1,8 +1,8 @@
 package dev.lockstep.run;
 
+import dev.lockstep.platform.StopNotice;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
-import dev.lockstep.platform.health.StopNotice;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -1,10 +1,10 @@
 package dev.lockstep.run;
 
+import dev.lockstep.platform.StopNotice;
 import dev.lockstep.platform.configuration.ResponseTimeout;
 import dev.lockstep.platform.configuration.Setting;
 import dev.lockstep.platform.configuration.Settings;
 import dev.lockstep.platform.database.LoginDriver;
-import dev.lockstep.platform.health.StopNotice;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.lockstep.run;
 
-import dev.lockstep.platform.health.StopNotice;
+import dev.lockstep.platform.StopNotice;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,7 +19,7 @@ import dev.lockstep.host.WebApplications;
 import dev.lockstep.jms.ArchiveMessaging;
 import dev.lockstep.jms.ManyBeans;
 import dev.lockstep.jms.StockHabits;
-import dev.lockstep.platform.health.StopNotice;
+import dev.lockstep.platform.StopNotice;
 import dev.lockstep.testing.Distribution;
 import dev.lockstep.testing.Folders;
 import dev.lockstep.testing.FreePorts;

@@ -1,6 +1,6 @@
 package dev.lockstep.platform.connection;
 
-import dev.lockstep.platform.health.StopNotice;
+import dev.lockstep.platform.StopNotice;
 import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.server.OpenListener;

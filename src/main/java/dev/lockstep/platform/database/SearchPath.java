@@ -1,9 +1,9 @@
 package dev.lockstep.platform.database;
 
+import dev.lockstep.platform.StopNotice;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.platform.error.LogText;
-import dev.lockstep.platform.health.StopNotice;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package dev.lockstep.platform.health;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.lockstep.platform.BuildVersion;
+import dev.lockstep.platform.StopNotice;
 import dev.lockstep.platform.cell.ServerWide;
 import dev.lockstep.platform.database.DatabaseProbe;
 import dev.lockstep.platform.security.AccessLevel;

@@ -1,5 +1,6 @@
 package dev.lockstep.platform.health;
 
+import dev.lockstep.platform.StopNotice;
 import dev.lockstep.platform.cell.ServerWide;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.BeforeDestroyed;

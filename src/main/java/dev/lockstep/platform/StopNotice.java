@@ -1,4 +1,4 @@
-package dev.lockstep.platform.health;
+package dev.lockstep.platform;
 
 import java.io.IOException;
 import java.nio.file.Files;
