@@ -7,10 +7,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds out what an application has done so far on a connection that it holds open. */
@@ -70,8 +68,7 @@ public final class OpenConnectionRepository {
             return false;
         } catch (SQLException | UndeclaredThrowableException e) {
             // Payara's proxy wraps the driver's exception
-            if (Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
-                    .anyMatch(cause -> cause instanceof SQLException refusal && ACTIVE_TRANSACTION.equals(refusal.getSQLState()))) {
+            if (Causes.of(e).anyMatch(cause -> cause instanceof SQLException refusal && ACTIVE_TRANSACTION.equals(refusal.getSQLState()))) {
                 return true;
             }
             throw e;

@@ -1,6 +1,7 @@
 package dev.lockstep.step;
 
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import dev.lockstep.internal.Causes;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -98,7 +99,7 @@ public final class AckError {
     }
 
     private static Stream<Throwable> chain(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(1 + MAX_CAUSES);
+        return Causes.of(failure).limit(1 + MAX_CAUSES);
     }
 
     private static boolean isOfAMapper(Throwable thrown) {

@@ -1,5 +1,6 @@
 package dev.lockstep.client;
 
+import dev.lockstep.internal.Causes;
 import dev.lockstep.step.AckError;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +32,7 @@ public interface ConsumerObserver {
      * @param cause null if the handler has returned
      */
     default void onDeadLetter(ReceivedMessage message, String reason, @Nullable Throwable cause) {
-        String root = cause == null ? "" : Failures.causes(cause).skip(1).reduce((outer, inner) -> inner)
+        String root = cause == null ? "" : Causes.of(cause).skip(1).reduce((outer, inner) -> inner)
             .map(inner -> ", caused by " + (AckError.mayQuotePayload(cause) ? inner.getClass().getName() : inner)).orElse("");
         System.getLogger("dev.lockstep.client.Consumer").log(System.Logger.Level.ERROR, "Message " + message.message().transactionId()
             + " of queue " + message.message().queue() + " is a dead letter after attempt " + message.attempt() + ": " + reason + root);

@@ -1,24 +1,18 @@
 package dev.lockstep.client;
 
+import static dev.lockstep.client.internal.SqlStates.hasState;
+
 import dev.lockstep.worker.spi.RetryTable;
 import dev.lockstep.worker.spi.RetryTable.Outcome;
-import java.sql.SQLException;
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Tells what the failure of a transaction means, however a framework has wrapped it. */
 @NullMarked
 final class Failures {
-    private static final int MAX_CAUSES = 20;
     /** A consumer without a transaction needs no such module. */
     private static final boolean HAS_JDBC = ModuleLayer.boot().findModule("java.sql").isPresent();
 
     private Failures() {
-    }
-
-    static Stream<Throwable> causes(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
     }
 
     static Outcome outcomeOf(Throwable failure, boolean isStopping, boolean isDisrupted) {
@@ -58,9 +52,5 @@ final class Failures {
     /** PostgreSQL has closed the connection because it stops, or at an administrator's request. */
     static boolean isShutdown(Throwable failure) {
         return hasState(failure, "57P0[123]");
-    }
-
-    private static boolean hasState(Throwable failure, String states) {
-        return causes(failure).anyMatch(cause -> cause instanceof SQLException sql && Objects.toString(sql.getSQLState()).matches(states));
     }
 }

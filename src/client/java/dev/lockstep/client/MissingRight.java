@@ -1,5 +1,6 @@
 package dev.lockstep.client;
 
+import dev.lockstep.internal.Causes;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -19,12 +20,12 @@ final class MissingRight extends IllegalStateException {
     }
 
     static boolean isCauseOf(Throwable failure) {
-        return Failures.causes(failure).anyMatch(MissingRight::isRefusal);
+        return Causes.of(failure).anyMatch(MissingRight::isRefusal);
     }
 
     /** For a failure of which that is the cause. */
     static MissingRight of(Throwable failure, String subject) {
-        return new MissingRight(subject, Failures.causes(failure).filter(MissingRight::isRefusal).findFirst().orElseThrow());
+        return new MissingRight(subject, Causes.of(failure).filter(MissingRight::isRefusal).findFirst().orElseThrow());
     }
 
     private static boolean isRefusal(Throwable failure) {

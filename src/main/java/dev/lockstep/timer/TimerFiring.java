@@ -4,6 +4,7 @@ import dev.lockstep.append.Campaigns;
 import dev.lockstep.append.DueMessages;
 import dev.lockstep.append.DueMessages.Scope;
 import dev.lockstep.append.SideBySide;
+import dev.lockstep.internal.Causes;
 import dev.lockstep.message.PartitionName;
 import dev.lockstep.platform.OwnThreads;
 import dev.lockstep.platform.batch.Lanes;
@@ -335,7 +336,7 @@ public class TimerFiring implements ClockedJob, Polled, DueMessages.Source<Due>,
 
     /** What is stored with the timer: a code and a message. The database's own message is left out, because it may quote data. */
     public static String error(Throwable failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+        for (Throwable cause : Causes.of(failure).toList()) {
             if (cause instanceof Refusal refusal) {
                 return refusal.code().wireName() + ": " + refusal.getMessage();
             }

@@ -2,6 +2,7 @@ package dev.lockstep.worker;
 
 import dev.lockstep.ack.AckParser;
 import dev.lockstep.hold.HeldMessage;
+import dev.lockstep.internal.Causes;
 import dev.lockstep.platform.database.DatabaseException;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.SecondDataSource;
@@ -20,7 +21,6 @@ import jakarta.transaction.SystemException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -36,7 +36,6 @@ import java.util.stream.Stream;
 public record Disposition(Action action, long delayMillis, String reason, boolean failed, Throwable failure, boolean prefersBackoff) {
     private static final int MAX_REASON_CHARS = 2000;
     private static final int MAX_CAUSES = 4;
-    private static final int MAX_WRAPPERS = 20;
     /** Of each cause: enough to reach the handler's own code behind that of a library. */
     private static final int MAX_FRAMES = 10;
 
@@ -131,7 +130,7 @@ public record Disposition(Action action, long delayMillis, String reason, boolea
     }
 
     private static boolean isOfOwnStatement(Throwable thrown) {
-        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_WRAPPERS).anyMatch(DatabaseException.class::isInstance);
+        return Causes.of(thrown).anyMatch(DatabaseException.class::isInstance);
     }
 
     /** Whether the handler's work is committed. */
@@ -155,7 +154,7 @@ public record Disposition(Action action, long delayMillis, String reason, boolea
 
     /** Whether a step was refused because an operator has paused keys or timers, or because this node cannot encrypt. */
     static boolean isPause(Throwable thrown) {
-        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_WRAPPERS)
+        return Causes.of(thrown)
             .anyMatch(cause -> cause instanceof MissingKeyRefusal
                 || cause instanceof StepRefusedException refused && refused.reason() == StepRefusedException.Reason.PAUSED);
     }
@@ -205,8 +204,7 @@ public record Disposition(Action action, long delayMillis, String reason, boolea
         Throwable cause = thrown.getCause();
         if (cause == null && thrown instanceof RollbackException && thrown.getSuppressed().length > 0) {
             // WildFly attaches the database's refusal of the commit this way
-            return text(Stream.iterate(thrown.getSuppressed()[0], Objects::nonNull, Throwable::getCause).limit(MAX_WRAPPERS)
-                .reduce((outer, inner) -> inner).orElseThrow());
+            return text(Causes.of(thrown.getSuppressed()[0]).reduce((outer, inner) -> inner).orElseThrow());
         }
         boolean isOfCommit = Stream.of(thrown, cause).anyMatch(one -> one instanceof RollbackException || one instanceof SystemException);
         return cause != null && isOfCommit ? text(cause) : cut(AckError.describe(thrown));

@@ -1,6 +1,7 @@
 package dev.lockstep.worker;
 
 import dev.lockstep.filter.WhereParser;
+import dev.lockstep.internal.Causes;
 import dev.lockstep.platform.Names;
 import dev.lockstep.platform.cell.Cell;
 import dev.lockstep.platform.error.Refusal;
@@ -231,8 +232,7 @@ record HandlerPlan(String name, String queue, String group, Boolean fromStart, M
 
         /** @param classifier null if the handler has none */
         boolean isRetryable(Throwable failure, FailureClassifier classifier) {
-            for (Throwable cause = failure; cause != null; cause = cause.getCause() == cause ? null : cause.getCause()) {
-                Throwable one = cause;
+            for (Throwable one : Causes.of(failure).toList()) {
                 if (one.getClass().isAnnotationPresent(DeadLettered.class) || deadLetterOn.stream().anyMatch(type -> type.isInstance(one))) {
                     return false;
                 }

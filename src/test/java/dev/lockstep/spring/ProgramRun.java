@@ -1,12 +1,12 @@
 package dev.lockstep.spring;
 
+import dev.lockstep.internal.Causes;
 import dev.lockstep.spring.Program.Action;
 import dev.lockstep.spring.Program.Phase;
 import dev.lockstep.spring.Program.Statement;
 import dev.lockstep.spring.Program.Writer;
 import dev.lockstep.spring.ProgramBooks.Declared;
 import dev.lockstep.spring.ProgramBooks.Entry;
-import dev.lockstep.spring.internal.Causes;
 import dev.lockstep.step.Timer;
 import jakarta.persistence.EntityManager;
 import java.sql.Connection;

@@ -1,8 +1,8 @@
 package dev.lockstep.worker.spi;
 
+import dev.lockstep.internal.Causes;
 import dev.lockstep.step.StepRefusedException;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -12,8 +12,6 @@ import org.jspecify.annotations.NullMarked;
 public final class RetryTable {
     /** So many disruptions of one message in a row count as one failure. */
     public static final int MAX_DISRUPTIONS = 10;
-
-    private static final int MAX_CAUSES = 20;
 
     /** How a call has ended. If several of these describe an exception, the first one applies. */
     public enum Outcome {
@@ -68,7 +66,7 @@ public final class RetryTable {
     /** @param applies what only the consumer can tell, such as whether a lost connection was its own */
     public static Outcome outcomeOf(Throwable thrown, Predicate<Outcome> applies) {
         return Stream.of(Outcome.STOPPED, Outcome.NO_ROOM, Outcome.DISRUPTED, Outcome.NO_RIGHT, Outcome.FATAL)
-            .filter(outcome -> causes(thrown).anyMatch(cause -> shows(cause, outcome)) || applies.test(outcome))
+            .filter(outcome -> Causes.of(thrown).anyMatch(cause -> shows(cause, outcome)) || applies.test(outcome))
             .findFirst().orElse(Outcome.FAILED);
     }
 
@@ -93,9 +91,5 @@ public final class RetryTable {
             case FATAL -> cause.getClass().isAnnotationPresent(DeadLettered.class);
             default -> false;
         };
-    }
-
-    private static Stream<Throwable> causes(Throwable thrown) {
-        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
     }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.jms.message;
 
 import dev.lockstep.client.CallFailedException;
+import dev.lockstep.internal.Causes;
 import dev.lockstep.step.StepFailedException;
 import dev.lockstep.step.StepRefusedException;
 import jakarta.jms.IllegalStateException;
@@ -26,14 +27,12 @@ import jakarta.jms.TransactionRolledBackRuntimeException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Translates between the exceptions of Lockstep, of the classic API and of the simplified API. */
 @NullMarked
 public final class Failures {
-    private static final int MAX_CAUSES = 20;
     /** Payara loads all applications, and then starts them one by one. Between the two, it says this to a caller of an EJB. */
     private static final String NOT_STARTED_ON_PAYARA = "Attempt to invoke when container is in Initializing";
     private static final Map<Class<?>, Unchecked> UNCHECKED = Map.of(
@@ -108,7 +107,7 @@ public final class Failures {
 
     /** Lockstep's refusal, if a failure is caused by a right that the token lacks on a queue. */
     public static Optional<JMSException> missingRight(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).filter(Exception.class::isInstance)
+        return Causes.of(failure).filter(Exception.class::isInstance)
             .map(Exception.class::cast).filter(cause -> code(cause).equals("forbidden")).findFirst().map(Failures::of);
     }
 

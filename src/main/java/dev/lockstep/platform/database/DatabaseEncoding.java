@@ -1,6 +1,6 @@
 package dev.lockstep.platform.database;
 
-import dev.lockstep.platform.error.Causes;
+import dev.lockstep.internal.Causes;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

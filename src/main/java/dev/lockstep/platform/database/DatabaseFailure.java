@@ -1,5 +1,6 @@
 package dev.lockstep.platform.database;
 
+import dev.lockstep.internal.Causes;
 import dev.lockstep.platform.error.ErrorCode;
 import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.HeuristicRollbackException;
@@ -7,7 +8,6 @@ import jakarta.transaction.RollbackException;
 import jakarta.transaction.SystemException;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -33,7 +33,6 @@ public enum DatabaseFailure {
 
     /** An SQLSTATE of Lockstep's own. */
     static final String TOO_MANY_WAITS = "LK429";
-    private static final int MAX_CAUSES = 20;
     private static final String INTEGRITY_CLASS = "23";
     /** WildFly's pool and Payara's report this only in their messages. */
     private static final List<String> NO_FREE_CONNECTION = List.of("IJ000655", "In-use connections equal max-pool-size");
@@ -77,7 +76,7 @@ public enum DatabaseFailure {
     public static DatabaseFailure of(Throwable thrown) {
         boolean committing = false;
         boolean unreachable = false;
-        for (Throwable t = thrown; t != null; t = t.getCause() == t ? null : t.getCause()) {
+        for (Throwable t : Causes.of(thrown).toList()) {
             if (t instanceof ConcurrentChangeException || isStalePlan(t)) {
                 return CONTENTION;
             }
@@ -112,42 +111,23 @@ public enum DatabaseFailure {
 
     /** Whether the database ended the session because of {@code idle_in_transaction_session_timeout}. */
     public static boolean isIdleTimeout(Throwable thrown) {
-        for (Throwable t = thrown; t != null; t = t.getCause() == t ? null : t.getCause()) {
-            if (t instanceof SQLException e && "25P03".equals(e.getSQLState())) {
-                return true;
-            }
-        }
-        return false;
+        return Causes.of(thrown).anyMatch(t -> t instanceof SQLException e && "25P03".equals(e.getSQLState()));
     }
 
     /** Whether the database refused a row that violates a constraint. The same row would be refused again. */
     public static boolean isViolation(Throwable thrown) {
-        for (Throwable t = thrown; t != null; t = t.getCause() == t ? null : t.getCause()) {
-            if (isConstraintViolation(t)) {
-                return true;
-            }
-        }
-        return false;
+        return Causes.of(thrown).anyMatch(DatabaseFailure::isConstraintViolation);
     }
 
     /** Whether the database or its driver reported the failure by an SQLSTATE. Without one, anybody may have thrown the exception. */
     public static boolean isReportedByDatabase(Throwable thrown) {
-        for (Throwable t = thrown; t != null; t = t.getCause() == t ? null : t.getCause()) {
-            if (t instanceof SQLException e && ofReport(e) != NONE) {
-                return true;
-            }
-        }
-        return false;
+        return Causes.of(thrown).anyMatch(t -> t instanceof SQLException e && ofReport(e) != NONE);
     }
 
     /** Whether the database has refused a commit, and not ended its connection. WildFly attaches the refusal as a suppressed exception. */
     public static boolean hasAnswer(Throwable ofCommit) {
-        return causes(ofCommit).flatMap(t -> Stream.concat(Stream.of(t), Stream.of(t.getSuppressed()).flatMap(DatabaseFailure::causes)))
+        return Causes.of(ofCommit).flatMap(t -> Stream.concat(Stream.of(t), Stream.of(t.getSuppressed()).flatMap(Causes::of)))
             .anyMatch(t -> t instanceof SQLException e && !isConnectionFailure(e) && ofReport(e) != DISCONNECTED);
-    }
-
-    private static Stream<Throwable> causes(Throwable thrown) {
-        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
     }
 
     /** An SQL exception without a state comes from the driver or the pool, not from the database. */

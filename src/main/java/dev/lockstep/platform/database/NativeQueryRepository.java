@@ -1,6 +1,6 @@
 package dev.lockstep.platform.database;
 
-import dev.lockstep.platform.error.Causes;
+import dev.lockstep.internal.Causes;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.FlushModeType;
 import jakarta.persistence.PersistenceException;

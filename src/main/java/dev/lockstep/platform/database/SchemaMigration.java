@@ -1,16 +1,15 @@
 package dev.lockstep.platform.database;
 
+import dev.lockstep.internal.Causes;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.CoreErrorCode;
@@ -117,8 +116,7 @@ final class SchemaMigration {
                 + " flyway_schema_history. If you have moved that table, move it back. Otherwise restore it, or name an empty schema in"
                 + " LOCKSTEP_SCHEMA");
         }
-        boolean lacksRight = Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
-            .anyMatch(cause -> cause instanceof SQLException e && "42501".equals(e.getSQLState()));
+        boolean lacksRight = Causes.of(failure).anyMatch(cause -> cause instanceof SQLException e && "42501".equals(e.getSQLState()));
         return !lacksRight ? failure : new IllegalStateException("The user lacks a right in the database (" + description + "): "
             + reason(failure) + ". Name its own database in LOCKSTEP_PG_DATABASE, or let it own the schema " + schema.name()
             + ". If this user is meant to own nothing, run lockstep migrate as the owner, and the nodes with LOCKSTEP_MIGRATE=false"
@@ -182,7 +180,7 @@ final class SchemaMigration {
 
     /** Waiting does not help against a wrong user or password (class 28), a missing database (3D000) or a pooler's refusal. */
     private static boolean isFinal(SQLException failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+        for (Throwable cause : Causes.of(failure).toList()) {
             if (cause instanceof SQLException e && e.getSQLState() != null
                 && (e.getSQLState().startsWith("28") || e.getSQLState().equals("3D000") || isRefusalOfOptions(e))) {
                 return true;
@@ -192,10 +190,8 @@ final class SchemaMigration {
     }
 
     private static String reason(Throwable failure) {
-        Throwable cause = failure;
-        while (cause.getCause() != null && !(cause.getCause() instanceof IOException)) {
-            cause = cause.getCause();
-        }
+        Throwable cause = Causes.of(failure).skip(1).takeWhile(inner -> !(inner instanceof IOException))
+            .reduce(failure, (_, inner) -> inner);
         return Pooler.refusedOptions(cause) ? OPTIONS_REFUSED : cause.getMessage();
     }
 

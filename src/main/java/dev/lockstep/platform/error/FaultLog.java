@@ -1,5 +1,6 @@
 package dev.lockstep.platform.error;
 
+import dev.lockstep.internal.Causes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

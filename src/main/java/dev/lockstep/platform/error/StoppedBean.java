@@ -1,5 +1,6 @@
 package dev.lockstep.platform.error;
 
+import dev.lockstep.internal.Causes;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

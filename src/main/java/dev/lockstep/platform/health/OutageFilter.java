@@ -1,8 +1,8 @@
 package dev.lockstep.platform.health;
 
+import dev.lockstep.internal.Causes;
 import dev.lockstep.platform.database.DatabaseFailure;
 import dev.lockstep.platform.database.DatabaseReason;
-import dev.lockstep.platform.error.Causes;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;

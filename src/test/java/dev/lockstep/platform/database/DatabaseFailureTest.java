@@ -15,7 +15,9 @@ import jakarta.transaction.SystemException;
 import java.net.SocketException;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -175,5 +177,16 @@ class DatabaseFailureTest {
         assertEquals(DatabaseFailure.CONTENTION,
             DatabaseFailure.of(new SQLException("ERROR: cached plan must not change result type", "0A000")));
         assertEquals(DatabaseFailure.NONE, DatabaseFailure.of(new SQLException("ERROR: FOR UPDATE is not allowed with UNION", "0A000")));
+    }
+
+    @Test
+    @Timeout(value = 1, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void causesThatFormACircleAreNoFailureOfTheDatabase() {
+        Exception inner = new Exception();
+        Exception outer = new Exception(inner);
+        inner.initCause(outer);
+        assertEquals(DatabaseFailure.NONE, DatabaseFailure.of(outer));
+        assertFalse(DatabaseFailure.isViolation(outer) || DatabaseFailure.isIdleTimeout(outer));
+        assertFalse(DatabaseFailure.isReportedByDatabase(outer));
     }
 }

@@ -3,9 +3,9 @@ package dev.lockstep.spring.internal.jms;
 import dev.lockstep.client.Transactor;
 import dev.lockstep.client.internal.PoolTurn;
 import dev.lockstep.client.internal.ResultAcks;
+import dev.lockstep.client.internal.SqlStates;
 import dev.lockstep.jms.message.JmsDelivery;
 import dev.lockstep.jms.message.JmsMessage;
-import dev.lockstep.spring.internal.Causes;
 import dev.lockstep.spring.internal.listener.AdviceGuard;
 import dev.lockstep.spring.internal.listener.InterceptorScope;
 import dev.lockstep.spring.internal.listener.SpringTransactor;
@@ -143,9 +143,9 @@ record AtomicJmsListener(String name, Object listener, BooleanSupplier accepts, 
 
         private Verdict judge(Throwable thrown) {
             Throwable failure = JmsOutcomes.ofListener(thrown);
-            boolean hasDisruptedCommit = stage == Stage.COMMITTING && Causes.hasState(failure, CONFLICT + "|" + DISCONNECT);
+            boolean hasDisruptedCommit = stage == Stage.COMMITTING && SqlStates.hasState(failure, CONFLICT + "|" + DISCONNECT);
             return outcomes.failed(delivery, failure, Objects.requireNonNullElse(caught, failure),
-                (isDisrupted || hasDisruptedCommit) && !Causes.hasState(failure, SESSION_TIMEOUT));
+                (isDisrupted || hasDisruptedCommit) && !SqlStates.hasState(failure, SESSION_TIMEOUT));
         }
 
         @Override
@@ -164,7 +164,7 @@ record AtomicJmsListener(String name, Object listener, BooleanSupplier accepts, 
             } catch (Exception e) {
                 // only this transaction's own conflict or lost connection is excused
                 isDisrupted = check.probe().filter(error -> ConnectionState.IN_ABORTED.equals(error.getSQLState())
-                    ? Causes.hasState(e, CONFLICT) : !Causes.hasState(error, SESSION_TIMEOUT)).isPresent();
+                    ? SqlStates.hasState(e, CONFLICT) : !SqlStates.hasState(error, SESSION_TIMEOUT)).isPresent();
                 throw e;
             }
             stage = Stage.COMMITTING;

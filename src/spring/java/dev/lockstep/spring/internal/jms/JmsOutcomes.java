@@ -3,8 +3,8 @@ package dev.lockstep.spring.internal.jms;
 import dev.lockstep.client.ReceivedMessage;
 import dev.lockstep.client.internal.ResultAcks;
 import dev.lockstep.client.internal.SqlAcks;
+import dev.lockstep.client.internal.SqlStates;
 import dev.lockstep.jms.message.JmsDelivery;
-import dev.lockstep.spring.internal.Causes;
 import dev.lockstep.spring.internal.listener.ListenerObserver;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.AckError;
@@ -76,7 +76,7 @@ final class JmsOutcomes {
     Verdict failed(JmsDelivery delivery, Throwable failure, Throwable own, boolean isDisrupted) {
         Outcome outcome = RetryTable.outcomeOf(failure, one -> switch (one) {
             case STOPPED -> !isRunning.getAsBoolean();
-            case NO_ROOM -> Causes.hasState(failure, QUEUE_FULL);
+            case NO_ROOM -> SqlStates.hasState(failure, QUEUE_FULL);
             case DISRUPTED -> isDisrupted;
             case NO_RIGHT -> acks.lacksRight(failure);
             default -> false;

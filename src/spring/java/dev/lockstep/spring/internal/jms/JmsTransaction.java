@@ -1,9 +1,9 @@
 package dev.lockstep.spring.internal.jms;
 
 import dev.lockstep.client.internal.SqlAcks;
+import dev.lockstep.client.internal.SqlStates;
 import dev.lockstep.jms.broker.SqlTransaction;
 import dev.lockstep.spring.QueueFullDataAccessException;
-import dev.lockstep.spring.internal.Causes;
 import dev.lockstep.spring.internal.transaction.PushContext;
 import dev.lockstep.spring.internal.transaction.SessionVeto;
 import dev.lockstep.spring.internal.transaction.SqlPushes;
@@ -103,7 +103,7 @@ record JmsTransaction(SqlPushes sql, SqlAcks acks, PushContext context) implemen
         } catch (QueueFullDataAccessException e) {
             throw new StepFailedException("queue_full", String.valueOf(e.getMessage()), true, false, e);
         } catch (DataAccessException e) {
-            if (Causes.hasState(e, "0A000|22023")) {
+            if (SqlStates.hasState(e, "0A000|22023")) {
                 throw new IllegalStateException("a message to " + message.queue() + " cannot be sent in a transaction: "
                     + e.getMostSpecificCause().getMessage() + ". Send it outside, or store its body in a row and send that row's id", e);
             }
@@ -116,7 +116,7 @@ record JmsTransaction(SqlPushes sql, SqlAcks acks, PushContext context) implemen
         try {
             sql.ack(acks, receipt);
         } catch (DataAccessException e) {
-            if (Causes.hasState(e, "LK002")) {
+            if (SqlStates.hasState(e, "LK002")) {
                 throw new IllegalStateException("the database does not know the lease of the message. If this repeats, check that it is"
                     + " the database of this server, and that the token is of the default tenant. Above READ COMMITTED, receive before"
                     + " any other statement of the transaction", e);

@@ -2,8 +2,8 @@ package dev.lockstep.spring.internal.json;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.lockstep.internal.Causes;
 import dev.lockstep.spring.PayloadConverter;
-import dev.lockstep.spring.internal.Causes;
 import dev.lockstep.step.Json;
 import dev.lockstep.step.ReadFailure;
 import java.lang.reflect.Type;

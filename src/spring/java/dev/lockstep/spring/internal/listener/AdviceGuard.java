@@ -1,6 +1,6 @@
 package dev.lockstep.spring.internal.listener;
 
-import dev.lockstep.spring.internal.Causes;
+import dev.lockstep.internal.Causes;
 import dev.lockstep.spring.internal.KotlinDefaults;
 import dev.lockstep.worker.spi.HandlerResult;
 import java.lang.reflect.Array;

@@ -1,7 +1,7 @@
 package dev.lockstep.spring.internal.listener;
 
 import dev.lockstep.client.Transactor;
-import dev.lockstep.spring.internal.Causes;
+import dev.lockstep.client.internal.SqlStates;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
@@ -33,7 +33,7 @@ public final class DatabaseChecks {
         } catch (Exception e) {
             // with an interceptor, the check asks the data source itself
             if (e instanceof CannotCreateTransactionException || e instanceof SQLTransientConnectionException
-                    || Causes.hasState(e, "08...")) {
+                    || SqlStates.hasState(e, "08...")) {
                 nextAt = System.nanoTime() + PAUSE.toNanos();
             }
             throw e;

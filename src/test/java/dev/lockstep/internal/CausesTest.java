@@ -1,4 +1,4 @@
-package dev.lockstep.platform.error;
+package dev.lockstep.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,4 +1,4 @@
-package dev.lockstep.platform.error;
+package dev.lockstep.internal;
 
 import java.util.Objects;
 import java.util.stream.Stream;
