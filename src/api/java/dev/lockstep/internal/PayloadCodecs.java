@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class PayloadCodecs {
     /** The most recently registered comes first. A JVM has several while a test framework caches applications. */
     private static final Deque<Codec> REGISTERED = new ConcurrentLinkedDeque<>();
-    private static final ThreadLocal<@Nullable Codec> OF_THREAD = new ThreadLocal<>();
+    private static final ScopedValue<Codec> OF_THREAD = ScopedValue.newInstance();
 
     /** Converts the payloads of one application. A conversion that fails throws an {@link IllegalArgumentException}. */
     public interface Codec {
@@ -46,12 +46,7 @@ public final class PayloadCodecs {
 
     /** Runs a thread's work with this codec, even if another application has registered one later. */
     public static void runWith(Codec codec, Runnable work) {
-        OF_THREAD.set(codec);
-        try {
-            work.run();
-        } finally {
-            OF_THREAD.remove();
-        }
+        ScopedValue.where(OF_THREAD, codec).run(work);
     }
 
     /** The codec of the application that this thread works for, or null if it has none. */
@@ -59,8 +54,7 @@ public final class PayloadCodecs {
         if (REGISTERED.isEmpty()) {
             return null;
         }
-        Codec own = OF_THREAD.get();
-        return own != null ? own : REGISTERED.stream().filter(PayloadCodecs::appliesToThread).findFirst().orElse(null);
+        return OF_THREAD.isBound() ? OF_THREAD.get() : REGISTERED.stream().filter(PayloadCodecs::appliesToThread).findFirst().orElse(null);
     }
 
     /** In an application server, several applications may share this class. */

@@ -2,31 +2,22 @@ package dev.lockstep.internal;
 
 import jakarta.transaction.Transaction;
 import java.lang.reflect.Proxy;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** Tells a thread of the JTA transactions that begin on it, for which JTA has no listener. Payara may report one several times. */
 @NullMarked
 public final class TransactionStarts {
     private static final String WILDFLY = "org.wildfly.transaction.client.";
-    /** Without an initial value, which would keep this class in each thread of the server. */
-    private static final ThreadLocal<@Nullable Consumer<Transaction>> LISTENER = new ThreadLocal<>();
+    private static final ScopedValue<Consumer<Transaction>> LISTENER = ScopedValue.newInstance();
 
     private TransactionStarts() {
     }
 
     /** Runs code, and passes its transactions to the listener alone. */
     public static <T> T observe(Consumer<Transaction> listener, Supplier<T> code) {
-        Consumer<Transaction> outer = LISTENER.get();
-        LISTENER.set(listener);
-        try {
-            return code.get();
-        } finally {
-            LISTENER.set(outer);
-        }
+        return ScopedValue.where(LISTENER, listener).call(code::get);
     }
 
     /** Runs code whose transactions no listener gets. */
@@ -36,7 +27,9 @@ public final class TransactionStarts {
 
     /** Reports the transaction of the current thread. */
     public static void report(Transaction transaction) {
-        Optional.ofNullable(LISTENER.get()).ifPresent(listener -> listener.accept(transaction));
+        if (LISTENER.isBound()) {
+            LISTENER.get().accept(transaction);
+        }
     }
 
     /**

@@ -47,8 +47,7 @@ public final class PushHints {
 
     /** Each hint gets a new thread, because hints are rare and a client has no {@code close} that could end a pool. */
     static Thread newThread(Runnable hint) {
-        Thread thread = new Thread(null, hint, "lockstep-hint", 0, false);
-        thread.setDaemon(true);
+        Thread thread = Thread.ofPlatform().name("lockstep-hint").daemon().inheritInheritableThreadLocals(false).unstarted(hint);
         // for the application's supplier of tokens
         thread.setContextClassLoader(Thread.currentThread().getContextClassLoader());
         return thread;

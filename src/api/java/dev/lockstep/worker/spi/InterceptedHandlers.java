@@ -24,7 +24,6 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -37,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public class InterceptedHandlers implements Extension {
-    private static final ThreadLocal<@Nullable Runnable> AT_END = new ThreadLocal<>();
+    private static final ScopedValue<Runnable> AT_END = ScopedValue.newInstance();
     private static final Set<String> METHODS = Set.of("onMessage", "onMessages");
 
     // the container may discover types in several threads
@@ -49,12 +48,7 @@ public class InterceptedHandlers implements Extension {
 
     /** Calls a handler. If it has interceptors, {@code atEnd} runs inside them when its method has ended. */
     public static <T> T call(Callable<T> handler, Runnable atEnd) throws Exception {
-        AT_END.set(atEnd);
-        try {
-            return handler.call();
-        } finally {
-            AT_END.remove();
-        }
+        return ScopedValue.where(AT_END, atEnd).call(handler::call);
     }
 
     <T> void bind(@Observes @WithAnnotations(QueueHandler.class) ProcessAnnotatedType<T> event, BeanManager beans) {
@@ -109,7 +103,7 @@ public class InterceptedHandlers implements Extension {
             try {
                 return call.proceed();
             } finally {
-                Optional.ofNullable(AT_END.get()).ifPresent(Runnable::run);
+                AT_END.orElse(() -> { }).run();
             }
         }
 

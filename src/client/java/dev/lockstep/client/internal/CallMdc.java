@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the logging context of a handler's call. The call's failure is logged after observers and interceptors have cleared that context,
@@ -15,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class CallMdc {
     private static final Mdc MDC = Mdc.seenBy(CallMdc.class);
-    private static final ThreadLocal<@Nullable CallMdc> CURRENT = new ThreadLocal<>();
+    private static final ScopedValue<CallMdc> CURRENT = ScopedValue.newInstance();
 
     private final Message message;
     private final String group;
@@ -30,18 +29,12 @@ public final class CallMdc {
 
     /** Calls the handler, and copies its logging context twice: at the start, in case of a timeout, and at the end. */
     public <T> T around(Callable<T> handler) throws Exception {
-        CURRENT.set(this);
-        try {
-            return record(handler);
-        } finally {
-            CURRENT.remove();
-        }
+        return ScopedValue.where(CURRENT, this).call(() -> record(handler));
     }
 
     /** For a framework's handler that sets a context around the application's method. That method's context is kept instead. */
     public static <T> T aroundMethod(Callable<T> method) throws Exception {
-        CallMdc call = CURRENT.get();
-        return call == null ? method.call() : call.record(method);
+        return CURRENT.isBound() ? CURRENT.get().record(method) : method.call();
     }
 
     private <T> T record(Callable<T> code) throws Exception {

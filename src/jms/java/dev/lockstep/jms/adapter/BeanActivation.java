@@ -132,14 +132,13 @@ final class BeanActivation {
     }
 
     private void keepTrying(BooleanSupplier attempt) {
-        Thread thread = new Thread(null, () -> {
+        Thread thread = Thread.ofPlatform().name("lockstep-jms-activation").daemon().inheritInheritableThreadLocals(false).unstarted(() -> {
             long pauseMillis = 500;
             do {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMillis));
                 pauseMillis = Math.min(pauseMillis + 500, 30_000);
             } while (!attempt.getAsBoolean());
-        }, "lockstep-jms-activation", 0, false);
-        thread.setDaemon(true);
+        });
         thread.setContextClassLoader(Thread.currentThread().getContextClassLoader());
         thread.start();
     }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** Calls the Lockstep in the same server. */
 @NullMarked
 final class ServerTransport implements Transport {
-    private static final ThreadLocal<Delivering> DELIVERING = new ThreadLocal<>();
+    private static final ScopedValue<Delivering> DELIVERING = ScopedValue.newInstance();
     /** Lockstep may be deployed again while the adapter stays. */
     private static final long LOOK_UP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -74,13 +74,8 @@ final class ServerTransport implements Transport {
     /** Runs a message-driven bean. What it sends in its own transaction is written together with its ack. */
     void deliver(HandlerContext context, Runnable bean) {
         Delivering delivering = new Delivering(transactions.getTransactionKey(), context, new ArrayList<>());
-        DELIVERING.set(delivering);
-        try {
-            bean.run();
-            PendingSend.pushes(delivering.held()).forEach(context::push);
-        } finally {
-            DELIVERING.remove();
-        }
+        ScopedValue.where(DELIVERING, delivering).run(bean);
+        PendingSend.pushes(delivering.held()).forEach(context::push);
     }
 
     @Override
@@ -129,8 +124,8 @@ final class ServerTransport implements Transport {
         public void send(Push message) {
             dataSources.watchCaller();
             PendingSend sent = new PendingSend(message);
-            Delivering delivering = DELIVERING.get();
-            if (delivering != null && transactions.getTransactionKey().equals(delivering.transaction())) {
+            if (DELIVERING.isBound() && transactions.getTransactionKey().equals(DELIVERING.get().transaction())) {
+                Delivering delivering = DELIVERING.get();
                 if (sent.isTimed() || !delivering.held().isEmpty()) {
                     delivering.held().add(sent);
                 } else {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 public final class BackgroundTask {
     public static final Duration GRACE = Duration.ofSeconds(1);
 
-    private static final ThreadLocal<BackgroundTask> CURRENT = new ThreadLocal<>();
+    private static final ScopedValue<BackgroundTask> CURRENT = ScopedValue.newInstance();
     private static final Executor DAEMONS = threads(true, 5000);
     private static final Executor NON_DAEMONS = threads(false, 100);
 
@@ -41,8 +41,8 @@ public final class BackgroundTask {
 
     private static Executor threads(boolean areDaemons, long idleMillis) {
         return new ThreadPoolExecutor(0, Integer.MAX_VALUE, idleMillis, TimeUnit.MILLISECONDS, new SynchronousQueue<>(), task -> {
-            Thread thread = new Thread(null, task, "lockstep-jms-task", 0, false);
-            thread.setDaemon(areDaemons);
+            Thread thread = Thread.ofPlatform().name("lockstep-jms-task").daemon(areDaemons).inheritInheritableThreadLocals(false)
+                .unstarted(task);
             thread.setContextClassLoader(BackgroundTask.class.getClassLoader());
             return thread;
         });
@@ -50,8 +50,8 @@ public final class BackgroundTask {
 
     /** Records that this thread begins a call, which the server may hold for this long as a long poll. */
     static void expectAnswer(Duration wait) {
-        BackgroundTask current = CURRENT.get();
-        if (current != null) {
+        if (CURRENT.isBound()) {
+            BackgroundTask current = CURRENT.get();
             current.overdueAt = System.nanoTime() + wait.plus(GRACE).toNanos();
             if (current.isLeftBehind) {
                 current.lateCallAt = OptionalLong.of(System.nanoTime());
@@ -61,8 +61,7 @@ public final class BackgroundTask {
 
     /** A non-daemon task keeps the JVM from exiting while it runs. */
     void start(Failures.Action work, boolean isNonDaemon) {
-        (isNonDaemon ? NON_DAEMONS : DAEMONS).execute(() -> {
-            CURRENT.set(this);
+        (isNonDaemon ? NON_DAEMONS : DAEMONS).execute(() -> ScopedValue.where(CURRENT, this).run(() -> {
             try {
                 before.forEach(other -> other.done.join());
                 expectAnswer(Duration.ZERO);
@@ -73,10 +72,9 @@ public final class BackgroundTask {
                 lateCallAt.ifPresent(since -> nanosOfLateCall = System.nanoTime() - since);
                 // a task that has waited for this one is about to begin
                 expectAnswer(Duration.ZERO);
-                CURRENT.remove();
                 done.complete(true);
             }
-        });
+        }));
     }
 
     /** Notes that a {@code close} has stopped waiting for this task. */

@@ -10,13 +10,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** What the Spring starter does with a factory. It is here so that it is no part of the factory's own API. */
 @NullMarked
 public final class RemoteFactories {
-    /** Set while this thread probes. It collects the answer. */
-    private static final ThreadLocal<@Nullable List<Transport>> PROBE = new ThreadLocal<>();
+    /** Bound during {@link #probe}. It collects the answer. */
+    private static final ScopedValue<List<Transport>> PROBE = ScopedValue.newInstance();
     /** Bound during {@link #open}. */
     private static final ScopedValue<List<Transport>> OPENED = ScopedValue.newInstance();
 
@@ -46,14 +45,11 @@ public final class RemoteFactories {
     /** Asks a wrapper for a connection, to learn which of our factories is behind it. That one does not call its server. */
     public static Optional<Transport> probe(ConnectionFactory wrapper) {
         List<Transport> answers = new ArrayList<>();
-        PROBE.set(answers);
         // only a cache or a pool returns one of ours
-        try (Connection connection = wrapper.createConnection()) {
+        try (Connection connection = ScopedValue.where(PROBE, answers).call(wrapper::createConnection)) {
             return transportOf(connection);
         } catch (JMSException | RuntimeException e) {
             return answers.stream().findFirst();
-        } finally {
-            PROBE.remove();
         }
     }
 
@@ -74,9 +70,8 @@ public final class RemoteFactories {
         if (OPENED.isBound()) {
             OPENED.get().add(factory.transport());
         }
-        List<Transport> answers = PROBE.get();
-        if (answers != null) {
-            answers.add(factory.transport());
+        if (PROBE.isBound()) {
+            PROBE.get().add(factory.transport());
             throw new JMSException("no connection is opened: Lockstep has only looked for its own factory");
         }
     }

@@ -46,9 +46,7 @@ final class UndefinedDestinations implements DeploymentUnitProcessor {
             .flatMap(resource -> injectedBy(resource, module)).distinct().filter(one -> server.getService(one.binding()) == null)
             .filter(one -> external == null || external.getParentExternalContext(one.binding()) == null).toList();
         if (!unbound.isEmpty()) {
-            Thread thread = new Thread(() -> report(unit.getName(), unbound, server), "lockstep-jms-destinations");
-            thread.setDaemon(true);
-            thread.start();
+            Thread.ofPlatform().name("lockstep-jms-destinations").daemon().start(() -> report(unit.getName(), unbound, server));
         }
     }
 

@@ -36,7 +36,7 @@ public final class Declarations implements AutoCloseable {
     private final AbandonedScheduleWarning abandoned;
     /** Null if the application has no listeners. */
     private volatile @Nullable Collection<Listener> running;
-    private final Thread later = new Thread(this::finish, "lockstep-queues");
+    private final Thread later = Thread.ofPlatform().name("lockstep-queues").daemon().unstarted(this::finish);
     private volatile @Nullable RuntimeException failure;
 
     public Declarations(LockstepClient client, ApplicationBeans beans, Environment environment) {
@@ -46,7 +46,6 @@ public final class Declarations implements AutoCloseable {
         this.queues = new DeclaredQueues(client);
         this.schedules = new DeclaredSchedules(client, beans, environment);
         this.abandoned = new AbandonedScheduleWarning(client, schedules::holds);
-        later.setDaemon(true);
     }
 
     /** Before the database is initialised: the queues that are known by then, if the server answers. */

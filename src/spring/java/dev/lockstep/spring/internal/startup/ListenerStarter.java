@@ -20,10 +20,10 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 @NullMarked
 public record ListenerStarter(LockstepClient client, ApplicationCodec codec, boolean usesVirtualThreads) {
     private static final Log LOG = LogFactory.getLog(LockstepListener.class);
-    private static final ThreadLocal<Boolean> IS_LISTENER_THREAD = ThreadLocal.withInitial(() -> false);
+    private static final ScopedValue<Boolean> IS_LISTENER_THREAD = ScopedValue.newInstance();
 
     public static boolean isListenerThread() {
-        return IS_LISTENER_THREAD.get();
+        return IS_LISTENER_THREAD.isBound();
     }
 
     /** Throws if the server rejects a listener's filter. Other failures may pass, and the consumers report them. */
@@ -62,10 +62,8 @@ public record ListenerStarter(LockstepClient client, ApplicationCodec codec, boo
         ThreadFactory threads = usesVirtualThreads ? new VirtualThreadTaskExecutor(prefix).getVirtualThreadFactory()
             : new CustomizableThreadFactory(prefix);
         return listener.start(client.handlerThreads(work -> {
-            Thread thread = threads.newThread(() -> {
-                IS_LISTENER_THREAD.set(true);
-                PayloadCodecs.runWith(codec, work);
-            });
+            Thread thread = threads.newThread(
+                () -> ScopedValue.where(IS_LISTENER_THREAD, true).run(() -> PayloadCodecs.runWith(codec, work)));
             thread.setContextClassLoader(codec.classLoader());
             return thread;
         }));

@@ -31,15 +31,14 @@ public final class ListenerStops implements SmartLifecycle {
     public void begin(String id, Consuming consumer) {
         consumer.requestStop();
         CompletableFuture<Void> ended = new CompletableFuture<>();
-        Thread thread = new Thread(() -> {
+        Thread thread = Thread.ofPlatform().name("lockstep-stop").daemon().unstarted(() -> {
             try {
                 consumer.close();
             } finally {
                 stops.remove(consumer);
                 ended.complete(null);
             }
-        }, "lockstep-stop");
-        thread.setDaemon(true);
+        });
         stops.put(consumer, new Stop(id, thread, ended));
         thread.start();
     }
