@@ -77,29 +77,20 @@ public final class StepBody {
         if (operation instanceof KeyOperation.Write write) {
             node.put("required", write.isRequired());
         }
-        switch (operation.type()) {
-            case GET -> { }
-            case GET_MANY -> {
-                KeyOperation.GetMany many = (KeyOperation.GetMany) operation;
-                many.keys().forEach(node.put("ns", many.namespace()).putArray("keys")::add);
-            }
-            case PUT -> {
-                KeyOperation.Put put = (KeyOperation.Put) operation;
+        switch (operation) {
+            case KeyOperation.Get _ -> { }
+            case KeyOperation.GetMany many -> many.keys().forEach(node.put("ns", many.namespace()).putArray("keys")::add);
+            case KeyOperation.Put put ->
                 expect(expiry(node, put.expiry()).putRawValue("value", new RawValue(put.value().text())), put.expectedVersion());
-            }
-            case PUT_IF_ABSENT -> {
-                KeyOperation.PutIfAbsent put = (KeyOperation.PutIfAbsent) operation;
-                expiry(node, put.expiry()).putRawValue("value", new RawValue(put.value().text()));
-            }
-            case DELETE -> expect(node, ((KeyOperation.Delete) operation).expectedVersion());
-            case CHECK -> expect(node, ((KeyOperation.Check) operation).expectedVersion());
-            case INCREMENT -> {
-                KeyOperation.Increment increment = (KeyOperation.Increment) operation;
+            case KeyOperation.PutIfAbsent put -> expiry(node, put.expiry()).putRawValue("value", new RawValue(put.value().text()));
+            case KeyOperation.Delete delete -> expect(node, delete.expectedVersion());
+            case KeyOperation.Check check -> expect(node, check.expectedVersion());
+            case KeyOperation.Increment increment -> {
                 expiry(node, increment.expiry()).put("delta", increment.delta());
                 number(node, "min", increment.min());
                 number(node, "max", increment.max());
             }
-            case GET_PREFIX -> throw new IllegalArgumentException("a step cannot read a page of keys");
+            case KeyOperation.GetPrefix _ -> throw new IllegalArgumentException("a step cannot read a page of keys");
         }
         return node;
     }

@@ -59,13 +59,13 @@ final class Conflicts {
     }
 
     private static @Nullable Long expectedVersion(KeyOperation operation) {
-        if (operation instanceof KeyOperation.Put put) {
-            return put.expectedVersion();
-        }
-        if (operation instanceof KeyOperation.Delete delete) {
-            return delete.expectedVersion();
-        }
-        return operation instanceof KeyOperation.Check check ? Long.valueOf(check.expectedVersion()) : null;
+        return switch (operation) {
+            case KeyOperation.Put put -> put.expectedVersion();
+            case KeyOperation.Delete delete -> delete.expectedVersion();
+            case KeyOperation.Check check -> Long.valueOf(check.expectedVersion());
+            case KeyOperation.Get _, KeyOperation.GetMany _, KeyOperation.GetPrefix _, KeyOperation.PutIfAbsent _,
+                KeyOperation.Increment _ -> null;
+        };
     }
 
     /** Whether an operation acks the message, with any status. */

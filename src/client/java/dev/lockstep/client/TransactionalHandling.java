@@ -109,22 +109,20 @@ final class TransactionalHandling implements Consumer.Handler {
             }
         }
 
-        /** An abandoned call needs nothing: after a stop its messages are released, and after a timeout another thread has them. */
         private void settle(Attempt attempt) {
-            if (attempt instanceof Attempt.Committed committed) {
-                assignment.settled(committed.messages());
-            } else if (attempt instanceof Attempt.ListFailed list) {
-                settlement.logFailedList(list.failure() instanceof TransactionProgress.NotCompleted ? Level.DEBUG : Level.WARNING,
-                    list.failure());
-                assignment.repeatEach(list.messages(), list.mayHaveCommitted());
-            } else if (attempt instanceof Attempt.NotAcked notAcked) {
-                notAcked(notAcked.failure());
-            } else if (attempt instanceof Attempt.Declined declined) {
-                report(ResultAcks.of(declined.result(), ack, reason -> settlement.failed(reason, null)));
-            } else if (attempt instanceof Attempt.Disrupted disrupted) {
-                failed(disrupted.failure(), turn.repetitions() + 1, disrupted.mayHaveCommitted());
-            } else if (attempt instanceof Attempt.Failed failed) {
-                failed(failed.failure(), 0, false);
+            switch (attempt) {
+                case Attempt.Committed(List<Leased> messages) -> assignment.settled(messages);
+                case Attempt.ListFailed(List<Leased> messages, Throwable failure, boolean mayHaveCommitted) -> {
+                    settlement.logFailedList(failure instanceof TransactionProgress.NotCompleted ? Level.DEBUG : Level.WARNING, failure);
+                    assignment.repeatEach(messages, mayHaveCommitted);
+                }
+                case Attempt.NotAcked(Throwable failure) -> notAcked(failure);
+                case Attempt.Declined declined -> report(ResultAcks.of(declined.result(), ack, reason -> settlement.failed(reason, null)));
+                case Attempt.Disrupted(Throwable failure, boolean mayHaveCommitted) ->
+                    failed(failure, turn.repetitions() + 1, mayHaveCommitted);
+                case Attempt.Failed(Throwable failure) -> failed(failure, 0, false);
+                // after a stop its messages are released, and after a timeout another thread has them
+                case Attempt.Abandoned _ -> { }
             }
         }
 

@@ -92,7 +92,7 @@ public record DeliveryRule(long leaseTime, long maxDeliveries, long retryLimit, 
      * @param asked by the pop, 0 for the queue's time
      */
     long leaseSeconds(long asked) {
-        return Math.min(Math.max(1, asked > 0 ? asked : leaseTime), LeaseId.MAX_SECONDS);
+        return Math.clamp(asked > 0 ? asked : leaseTime, 1, LeaseId.MAX_SECONDS);
     }
 
     /** Whether a message that waits in a node, or is held by a transaction that nobody sees, would be counted wrongly. */

@@ -18,6 +18,10 @@ public sealed interface Renewal {
     }
 
     default boolean covers(long offset) {
-        return this instanceof Whole || (this instanceof OfMessages some && some.offsets().contains(offset));
+        return switch (this) {
+            case Whole _ -> true;
+            case OfMessages(Set<Long> offsets) -> offsets.contains(offset);
+            case Lost _ -> false;
+        };
     }
 }

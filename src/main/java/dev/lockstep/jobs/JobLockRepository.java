@@ -17,6 +17,7 @@ import dev.lockstep.platform.database.SqlArray;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -93,11 +94,13 @@ public class JobLockRepository extends PipelineRepository {
         Set<Long> read = new TreeSet<>();
         Set<Long> all = new TreeSet<>();
         for (Job job : jobs) {
-            if (job instanceof Job.Appended appended) {
-                stored.addAll(appended.stored());
-                read.add(appended.partitionId());
-            } else if (job instanceof Job.Delayed delayed) {
-                all.add(delayed.partitionId());
+            switch (job) {
+                case Job.Appended appended -> {
+                    stored.addAll(appended.stored());
+                    read.add(appended.partitionId());
+                }
+                case Job.Delayed delayed -> all.add(delayed.partitionId());
+                case Job.Absent _, Job.DeadLetter _ -> { }
             }
         }
         all.addAll(read);
@@ -129,11 +132,11 @@ public class JobLockRepository extends PipelineRepository {
 
     private static Pipeline pipeline(Removal removal, Holder awaited) {
         Pipeline pipeline = new Pipeline();
-        if (removal instanceof Removal.Abort abort) {
-            pipeline.waitAtMost(abort.lockTimeout());
-        } else if (removal instanceof Removal.Bulk bulk) {
-            pipeline.waitAtMost(awaited == Holder.CONSUMER ? bulk.lockTimeout()
-                : Collections.min(List.of(bulk.lockTimeout(), Removal.Bulk.MAX_PARTITION_WAIT)));
+        switch (removal) {
+            case Removal.Abort abort -> pipeline.waitAtMost(abort.lockTimeout());
+            case Removal.Bulk(Duration timeout) -> pipeline.waitAtMost(awaited == Holder.CONSUMER ? timeout
+                : Collections.min(List.of(timeout, Removal.Bulk.MAX_PARTITION_WAIT)));
+            case Removal.Cancel _ -> { }
         }
         return pipeline;
     }

@@ -122,10 +122,10 @@ final class MatchCollector {
     }
 
     private void addIfMatched(WalkRepository.Verdict verdict, List<Match> duplicateReplays) {
-        if (verdict instanceof Matched found && !duplicateReplays.contains(found.match())) {
-            matches.add(found);
-        } else if (verdict instanceof WalkRepository.Unreadable) {
-            unreadable++;
+        switch (verdict) {
+            case Matched found when !duplicateReplays.contains(found.match()) -> matches.add(found);
+            case WalkRepository.Unreadable _ -> unreadable++;
+            case Matched _, WalkRepository.NotMatched _ -> { }
         }
     }
 

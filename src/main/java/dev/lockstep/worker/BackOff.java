@@ -24,7 +24,7 @@ final class BackOff {
         if (now - end >= LONGEST) {
             failingSince = now;
         }
-        end = now + Math.min(Math.max(now - failingSince, SHORTEST), LONGEST);
+        end = now + Math.clamp(now - failingSince, SHORTEST, LONGEST);
     }
 
     boolean isPausing() {

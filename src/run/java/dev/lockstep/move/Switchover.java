@@ -3,6 +3,7 @@ package dev.lockstep.move;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.NullMarked;
 
 /** The pause: fences the old database, completes the copy, verifies it and opens it. */
@@ -69,8 +70,7 @@ final class Switchover {
         }
         Access.refreshIds(fresh);
         List<String> queries = old.texts(SEQUENCES);
-        for (int from = 0; from < queries.size(); from += SEQUENCES_PER_QUERY) {
-            List<String> some = queries.subList(from, Math.min(queries.size(), from + SEQUENCES_PER_QUERY));
+        for (List<String> some : queries.stream().gather(Gatherers.windowFixed(SEQUENCES_PER_QUERY)).toList()) {
             fresh.execute(String.join("; ", old.texts(String.join(" union all ", some))));
         }
         out.accept("The last changes and the sequences have arrived.");

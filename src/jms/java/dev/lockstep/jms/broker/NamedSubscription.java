@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -178,9 +179,8 @@ public final class NamedSubscription {
         List<String> listed = new ArrayList<>();
         value.path("consumers").forEach(id -> listed.add(id.asText()));
         List<String> alive = new ArrayList<>();
-        for (int from = 0; from < listed.size(); from += KEYS_PER_STEP) {
-            found(KeyOperation.getMany(CONSUMERS, listed.subList(from, Math.min(listed.size(), from + KEYS_PER_STEP))))
-                .forEach(key -> alive.add(key.key()));
+        for (List<String> some : listed.stream().gather(Gatherers.windowFixed(KEYS_PER_STEP)).toList()) {
+            found(KeyOperation.getMany(CONSUMERS, some)).forEach(key -> alive.add(key.key()));
         }
         if (alive.stream().anyMatch(id -> id.endsWith(DELETES))) {
             throw new IllegalStateException("the subscription " + name + " is being deleted");

@@ -125,7 +125,7 @@ final class MessagePoller {
                 hasLooked = true;
                 pop = start(Duration.ofNanos(Math.max(0, left)), millisLeft);
             }
-            long patience = needsAnswer ? Long.MAX_VALUE : Math.max(left, Math.min(pop.nanosLeft(), left + BackgroundTask.GRACE.toNanos()));
+            long patience = needsAnswer ? Long.MAX_VALUE : Math.clamp(pop.nanosLeft(), left, left + BackgroundTask.GRACE.toNanos());
             if (patience <= 0) {
                 return;
             }
