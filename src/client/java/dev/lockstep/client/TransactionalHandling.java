@@ -68,9 +68,6 @@ final class TransactionalHandling implements Consumer.Handler {
             this.ack = leased.received().ack();
             this.leaseEndsAt = leased.lease().endsAt();
             this.settlement = new Settlement(plan.context(), completer, leased, false);
-            if (leased.receipt() == null) {
-                throw new IllegalStateException("the server gave " + settlement.subject() + " no receipt: it is too old for an ack in SQL");
-            }
         }
 
         /** Returns whether there was one. It has then used up this delivery. */

@@ -5,9 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
@@ -21,8 +19,6 @@ final class DeliveryGate {
     private record Poll(Thread thread, MessagePoller consumer) {
     }
 
-    private final Lock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
     private final List<Poll> polls = new ArrayList<>();
     private final Set<Runnable> stopActions = ConcurrentHashMap.newKeySet();
     private volatile boolean started;
@@ -51,17 +47,12 @@ final class DeliveryGate {
     }
 
     /** Begins a poll. False if the connection stays stopped for so long, or the consumer ends. */
-    boolean enter(MessagePoller consumer, BooleanSupplier hasEnded, Duration wait) throws InterruptedException {
-        lock.lock();
-        try {
-            long left = wait.toNanos();
-            while (!started && !hasEnded.getAsBoolean() && left > 0) {
-                left = changed.awaitNanos(left);
-            }
-            return started && !hasEnded.getAsBoolean() && polls.add(new Poll(Thread.currentThread(), consumer));
-        } finally {
-            lock.unlock();
+    synchronized boolean enter(MessagePoller consumer, BooleanSupplier hasEnded, Duration wait) throws InterruptedException {
+        long end = System.nanoTime() + wait.toNanos();
+        while (!started && !hasEnded.getAsBoolean() && end - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
         }
+        return started && !hasEnded.getAsBoolean() && polls.add(new Poll(Thread.currentThread(), consumer));
     }
 
     void leave(MessagePoller consumer) {
@@ -69,26 +60,24 @@ final class DeliveryGate {
     }
 
     /** Waits until these consumers have no poll in another thread. */
-    void await(Predicate<MessagePoller> consumers) {
-        lock.lock();
-        try {
-            changed.signalAll();
-            polls.forEach(poll -> poll.consumer().wake());
-            while (polls.stream().anyMatch(poll -> !poll.thread().equals(Thread.currentThread()) && consumers.test(poll.consumer()))) {
-                changed.awaitUninterruptibly();
+    synchronized void await(Predicate<MessagePoller> consumers) {
+        notifyAll();
+        polls.forEach(poll -> poll.consumer().wake());
+        boolean isInterrupted = false;
+        while (polls.stream().anyMatch(poll -> !poll.thread().equals(Thread.currentThread()) && consumers.test(poll.consumer()))) {
+            try {
+                wait();
+            } catch (InterruptedException e) {
+                isInterrupted = true;
             }
-        } finally {
-            lock.unlock();
+        }
+        if (isInterrupted) {
+            Thread.currentThread().interrupt();
         }
     }
 
-    private void change(Runnable work) {
-        lock.lock();
-        try {
-            work.run();
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
+    private synchronized void change(Runnable work) {
+        work.run();
+        notifyAll();
     }
 }

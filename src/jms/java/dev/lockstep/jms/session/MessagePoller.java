@@ -13,10 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
@@ -43,8 +40,6 @@ final class MessagePoller {
     private final SessionWork session;
     private final TaskGroup tasks;
     private final BooleanSupplier mayDeliver;
-    private final Lock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
     private final Runnable onStop = this::wake;
     private volatile boolean isAwaited;
     private boolean hasTimedOut;
@@ -67,17 +62,12 @@ final class MessagePoller {
      * @param millisLeft the remaining time of the whole receive, of which this wait may be a part
      * @param needsAnswer whether it waits until the server has answered or the call has failed, so that nothing means an empty queue
      */
-    Optional<Receipt> next(Duration wait, LongSupplier millisLeft, boolean needsAnswer) throws JMSException {
-        lock.lock();
-        try {
-            if (arrived != null && isOutdated(arrived)) {
-                take().ifPresent(this::release);
-            }
-            Optional<Receipt> prefetched = needsNoPop() ? receiver.prefetched() : Optional.empty();
-            return prefetched.isPresent() ? prefetched : awaitNext(wait, millisLeft, needsAnswer);
-        } finally {
-            lock.unlock();
+    synchronized Optional<Receipt> next(Duration wait, LongSupplier millisLeft, boolean needsAnswer) throws JMSException {
+        if (arrived != null && isOutdated(arrived)) {
+            take().ifPresent(this::release);
         }
+        Optional<Receipt> prefetched = needsNoPop() ? receiver.prefetched() : Optional.empty();
+        return prefetched.isPresent() ? prefetched : awaitNext(wait, millisLeft, needsAnswer);
     }
 
     /** Whether nothing is under way that a prefetched message would overtake. */
@@ -129,7 +119,7 @@ final class MessagePoller {
             if (patience <= 0) {
                 return;
             }
-            changed.awaitNanos(patience);
+            TimeUnit.NANOSECONDS.timedWait(this, patience);
         }
     }
 
@@ -172,17 +162,12 @@ final class MessagePoller {
     }
 
     /** @param age of the pop. The lease is no older */
-    private boolean offer(Arrival arrival, Duration age) {
-        lock.lock();
-        try {
-            if (!isAwaited && !keep(arrival, age)) {
-                return false;
-            }
-            arrived = arrival;
-            return true;
-        } finally {
-            lock.unlock();
+    private synchronized boolean offer(Arrival arrival, Duration age) {
+        if (!isAwaited && !keep(arrival, age)) {
+            return false;
         }
+        arrived = arrival;
+        return true;
     }
 
     /** Returns whether a message for which no thread waits is kept for the next wait. */
@@ -217,30 +202,20 @@ final class MessagePoller {
         return taken;
     }
 
-    private void fail(JMSException thrown) {
-        lock.lock();
-        try {
-            if (isAwaited) {
-                failure = thrown;
-            } else if (mayDeliver.getAsBoolean()) {
-                session.connection.reportRecoverable(thrown);
-            } else {
-                Provider.LOG.log(System.Logger.Level.WARNING, "A consumer had stopped when its call failed: {0}", thrown.toString());
-            }
-        } finally {
-            lock.unlock();
+    private synchronized void fail(JMSException thrown) {
+        if (isAwaited) {
+            failure = thrown;
+        } else if (mayDeliver.getAsBoolean()) {
+            session.connection.reportRecoverable(thrown);
+        } else {
+            Provider.LOG.log(System.Logger.Level.WARNING, "A consumer had stopped when its call failed: {0}", thrown.toString());
         }
     }
 
     /** Changes the state under the lock, and lets the waiting thread see that. */
-    private void change(Runnable work) {
-        lock.lock();
-        try {
-            work.run();
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
+    private synchronized void change(Runnable work) {
+        work.run();
+        notifyAll();
     }
 
     /** Releases the message of the last {@link #next} if it is not delivered after all. */

@@ -69,7 +69,7 @@ final class SqlDelivery implements JmsDelivery {
     }
 
     private SqlAcks.Popped popped() {
-        return Objects.requireNonNull(receipt.popped(), "the server gave the message no receipt: it is too old for an ack in SQL");
+        return Objects.requireNonNull(receipt.popped());
     }
 
     @Override
