@@ -22,7 +22,7 @@ public final class TransactionStarts {
 
     /** Runs code whose transactions no listener gets. */
     public static <T> T hide(Supplier<T> code) {
-        return observe(any -> { }, code);
+        return observe(_ -> { }, code);
     }
 
     /** Reports the transaction of the current thread. */

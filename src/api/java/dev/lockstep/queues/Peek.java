@@ -39,7 +39,7 @@ public record Peek(String queue, String partition, long after, boolean deliverab
 
     /** Returns the request for the page after the given one, which must not be empty. */
     public Peek behind(List<Found> page) {
-        Head last = page.get(page.size() - 1).head();
+        Head last = page.getLast().head();
         return new Peek(queue, last.partition(), last.offset(), deliverable);
     }
 }

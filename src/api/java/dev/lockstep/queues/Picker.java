@@ -124,7 +124,7 @@ public final class Picker {
                     // a pause or a limit holds them back, and no later message may overtake them
                     break;
                 }
-                Optional<T> taken = take.apply(found.get(0).partition(), offsets);
+                Optional<T> taken = take.apply(found.getFirst().partition(), offsets);
                 if (taken.isPresent()) {
                     found.subList(0, offsets.indexOf(offset.applyAsLong(taken.get())) + 1).clear();
                     return taken;
@@ -134,7 +134,7 @@ public final class Picker {
                     next = new Peek(first.queue(), first.partition(), found.stream().mapToLong(Head::offset).min().orElseThrow() - 1, true);
                     found.clear();
                 } else {
-                    found.remove(0);
+                    found.removeFirst();
                 }
             }
             return Optional.empty();

@@ -50,7 +50,7 @@ public final class AckError {
         if (mapping.isEmpty()) {
             return text;
         }
-        String instead = mapping.get(0) instanceof MismatchedInputException mismatch ? ReadFailure.of(mismatch, "null").describe()
+        String instead = mapping.getFirst() instanceof MismatchedInputException mismatch ? ReadFailure.of(mismatch, "null").describe()
             : "(left out, because it may quote the payload)";
         if (isOfAMapper(failure)) {
             return failure.getClass().getName() + ": " + instead;

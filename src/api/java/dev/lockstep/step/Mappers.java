@@ -62,7 +62,8 @@ final class Mappers {
             throw new IllegalStateException("an application may have one PayloadMapper, but this one has "
                 + own.stream().map(provider -> provider.type().getName()).toList());
         }
-        return own.isEmpty() ? standard() : Objects.requireNonNull(own.get(0).get().mapper(standard()), "the PayloadMapper returned null");
+        return own.isEmpty() ? standard()
+            : Objects.requireNonNull(own.getFirst().get().mapper(standard()), "the PayloadMapper returned null");
     }
 
     private static ObjectMapper standard() {

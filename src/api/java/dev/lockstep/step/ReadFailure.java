@@ -84,7 +84,7 @@ public final class ReadFailure {
     public String describeWithProperties(String prefix) {
         String at = path.stream().map(step -> step.owner().getTypeName() + "["
             + (step.name() == null ? step.index() : isData(step) ? "*" : '"' + step.name() + '"') + "]").collect(Collectors.joining("->"));
-        Place last = path.isEmpty() ? null : path.get(path.size() - 1);
+        Place last = path.isEmpty() ? null : path.getLast();
         String field = last == null || last.name() == null || isData(last) ? "the value" : "the field " + last.name();
         Optional<String> advice = advice(field, "the enum " + (target == null ? "" : target.getSimpleName()),
             feature -> "set " + prefix + feature.toLowerCase(Locale.ROOT).replace('_', '-') + "=false");
@@ -171,7 +171,7 @@ public final class ReadFailure {
 
     /** A name that its class does not declare is a key, of a map or a {@code JsonAnySetter}, unless Jackson rejects it as a field. */
     private boolean isData(Place step) {
-        boolean isRejected = is("PropertyBindingException") && step.equals(path.get(path.size() - 1));
+        boolean isRejected = is("PropertyBindingException") && step.equals(path.getLast());
         return !isRejected && Members.of(step.owner()).noneMatch(member -> Members.isNamed(member, String.valueOf(step.name())));
     }
 

@@ -50,13 +50,13 @@ public interface ConsumerObserver {
      * @param stack has the current stack trace of the handler's thread
      */
     default void onSlowCall(List<ReceivedMessage> messages, Duration age, Throwable stack) {
-        ConsumerContext.LOG.log(System.Logger.Level.WARNING, "The handler of queue " + messages.get(0).message().queue()
-            + " has been running for " + age.toSeconds() + " s with message " + messages.get(0).message().transactionId(), stack);
+        ConsumerContext.LOG.log(System.Logger.Level.WARNING, "The handler of queue " + messages.getFirst().message().queue()
+            + " has been running for " + age.toSeconds() + " s with message " + messages.getFirst().message().transactionId(), stack);
     }
 
     /** Called when a stop has interrupted a call, whose messages are then redelivered. By default it logs a warning. */
     default void onInterrupt(List<ReceivedMessage> messages) {
         ConsumerContext.LOG.log(System.Logger.Level.WARNING, "The stop has interrupted the handler of queue "
-            + messages.get(0).message().queue() + " with message " + messages.get(0).message().transactionId());
+            + messages.getFirst().message().queue() + " with message " + messages.getFirst().message().transactionId());
     }
 }

@@ -91,7 +91,7 @@ final class Releases {
 
     /** Returns false if the release has to be retried. */
     private static boolean send(List<Leased> messages) {
-        Lease lease = messages.get(0).lease();
+        Lease lease = messages.getFirst().lease();
         // a stop that interrupts must leave no lease either
         boolean wasInterrupted = Thread.interrupted();
         try {
@@ -113,7 +113,7 @@ final class Releases {
     }
 
     private static void warn(List<Leased> messages, String reason) {
-        ConsumerContext.LOG.log(Level.WARNING, "Messages of queue " + messages.get(0).received().message().queue()
+        ConsumerContext.LOG.log(Level.WARNING, "Messages of queue " + messages.getFirst().received().message().queue()
             + " were not given back, and come again when their lease ends: " + reason);
     }
 }

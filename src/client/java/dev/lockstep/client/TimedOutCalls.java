@@ -56,6 +56,6 @@ final class TimedOutCalls {
         Optional<Exception> failure = failure();
         boolean isNew = !wasBlocked;
         wasBlocked = failure.isPresent();
-        return failure.filter(any -> isNew).map(Exception::getMessage);
+        return failure.filter(_ -> isNew).map(Exception::getMessage);
     }
 }

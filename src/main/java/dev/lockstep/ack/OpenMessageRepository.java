@@ -64,7 +64,7 @@ public final class OpenMessageRepository {
         if (!acks.isEmpty()) {
             pipeline.query(LOCK, row -> {
                 MessageKey key = key(row);
-                return open.computeIfAbsent(key, any -> new ArrayList<>()).add(new Open(key.cursor(), row.getLong("message_offset"),
+                return open.computeIfAbsent(key, _ -> new ArrayList<>()).add(new Open(key.cursor(), row.getLong("message_offset"),
                     Columns.uuid(row, "lease_id"), Columns.instant(row, "due_at"), row.getLong("failures"),
                     row.getBoolean("was_delivered")));
             }, acked(acks));
@@ -75,7 +75,7 @@ public final class OpenMessageRepository {
     /** Adds the statement that reads the offsets of the acked messages that are already settled. */
     static Map<MessageKey, Set<Long>> settled(Pipeline pipeline, List<Ack> acks) {
         Map<MessageKey, Set<Long>> settled = new HashMap<>();
-        pipeline.query(SETTLED, row -> settled.computeIfAbsent(key(row), any -> new HashSet<>()).add(row.getLong("message_offset")),
+        pipeline.query(SETTLED, row -> settled.computeIfAbsent(key(row), _ -> new HashSet<>()).add(row.getLong("message_offset")),
             acked(acks));
         return settled;
     }
@@ -87,7 +87,7 @@ public final class OpenMessageRepository {
         Map<String, Optional<UUID>> tokens = new HashMap<>();
         return new Object[] {SqlArray.bigints(rows, Ack::partitionId), SqlArray.texts(rows, Ack::consumerGroup),
             SqlArray.texts(rows, Ack::transactionId), SqlArray.uuids(rows, ack -> Optional.ofNullable(ack.leaseId())
-                .flatMap(lease -> tokens.computeIfAbsent(lease, any -> LeaseId.parse(lease).map(LeaseId::token))).orElse(null))};
+                .flatMap(lease -> tokens.computeIfAbsent(lease, _ -> LeaseId.parse(lease).map(LeaseId::token))).orElse(null))};
     }
 
     private static MessageKey key(ResultSet row) throws SQLException {

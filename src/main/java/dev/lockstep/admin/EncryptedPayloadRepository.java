@@ -79,6 +79,6 @@ public class EncryptedPayloadRepository extends PipelineRepository {
                 List.of((Object[]) row.getArray("last").getArray())),
             (after == null ? large.start : after).toArray()).list();
         return new CountedPage(groups.stream().filter(Group::isEncrypted).map(Group::count).toList(),
-            groups.isEmpty() ? null : groups.get(groups.size() - 1).last());
+            groups.isEmpty() ? null : groups.getLast().last());
     }
 }

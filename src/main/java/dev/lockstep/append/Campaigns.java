@@ -212,7 +212,7 @@ public final class Campaigns<T> {
             int all = counts.values().stream().mapToInt(Integer::intValue).sum();
             examples.forEach((queue, example) -> {
                 if (counts.getOrDefault(queue, 0) * DOMINANCE_DIVISOR >= all) {
-                    dominant.merge(queue, new Dominance<>(example, since, now), (old, any) -> new Dominance<>(example, old.since(), now));
+                    dominant.merge(queue, new Dominance<>(example, since, now), (old, _) -> new Dominance<>(example, old.since(), now));
                 }
             });
             Predicate<Dominance<T>> hasEnded = one -> now - one.until() > CAMPAIGN_ENDS_AFTER;

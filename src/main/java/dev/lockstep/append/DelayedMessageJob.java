@@ -110,7 +110,7 @@ public class DelayedMessageJob implements ClockedJob, Polled, DueMessages.Source
         skippedUntil.values().removeIf(until -> until - System.nanoTime() <= 0);
         List<Upcoming> first = transactions.call(() -> repository.runAlone(pipeline ->
             repository.first(pipeline, DelayedMessageRepository.MAX_MESSAGES, List.copyOf(skippedUntil.keySet())))).list();
-        untilNextMillis = first.isEmpty() ? MAX_PAUSE_MILLIS : Math.max(0, first.get(0).millis());
+        untilNextMillis = first.isEmpty() ? MAX_PAUSE_MILLIS : Math.max(0, first.getFirst().millis());
         return List.copyOf(first.stream().filter(one -> one.millis() <= 0).collect(Collectors.groupingBy(Upcoming::tenant)).values());
     }
 
@@ -154,7 +154,7 @@ public class DelayedMessageJob implements ClockedJob, Polled, DueMessages.Source
                 batches.add(batch);
             }
         }
-        batches.sort(Comparator.comparing(batch -> batch.get(0).dueAt()));
+        batches.sort(Comparator.comparing(batch -> batch.getFirst().dueAt()));
         return batches;
     }
 
@@ -162,16 +162,16 @@ public class DelayedMessageJob implements ClockedJob, Polled, DueMessages.Source
     public boolean append(List<Upcoming> due) {
         List<PartitionName> names = due.stream().filter(one -> !skippedUntil.containsKey(one.partitionId())).map(Upcoming::name).toList();
         if (!names.isEmpty()) {
-            BackgroundMemory.forJob(memory -> transactions.retry(() -> service.append(due.get(0).tenant(), names, memory)));
+            BackgroundMemory.forJob(memory -> transactions.retry(() -> service.append(due.getFirst().tenant(), names, memory)));
         }
         return true;
     }
 
     @Override
     public void setAside(List<Upcoming> due, RuntimeException failure, Run run) {
-        skippedUntil.put(due.get(0).partitionId(), after(RETRY_MILLIS));
+        skippedUntil.put(due.getFirst().partitionId(), after(RETRY_MILLIS));
         if (DatabaseFailure.of(failure) != DatabaseFailure.LOCKED) {
-            run.failed("delayed messages of queue " + due.get(0).name().queue() + " could not be stored", failure);
+            run.failed("delayed messages of queue " + due.getFirst().name().queue() + " could not be stored", failure);
         }
     }
 }

@@ -51,7 +51,7 @@ public class FullQueues implements PeriodicJob {
 
     /** The refusal {@code queue_full}, if the queue is. */
     public Optional<Refusal> refusal(BacklogBound bound) {
-        long messages = counts.computeIfAbsent(bound.queueId(), any -> new Count(bound)).ask(bound);
+        long messages = counts.computeIfAbsent(bound.queueId(), _ -> new Count(bound)).ask(bound);
         return messages < bound.most() ? Optional.empty() : Optional.of(new Refusal(ErrorCode.QUEUE_FULL,
             "the queue %s is full: its slowest reader has %d unsettled messages, and maxBacklog is %d"
                 .formatted(bound.queue(), messages, bound.most())));
@@ -71,7 +71,7 @@ public class FullQueues implements PeriodicJob {
     public void run(Run run) {
         counts.values().removeIf(Count::isUnused);
         counts.values().stream().filter(count -> count.isLarge && count.pace.hasRested(PAUSES_OF_COUNT))
-            .takeWhile(any -> run.continues()).forEach(count -> count.pace.run(count::countInBackground));
+            .takeWhile(_ -> run.continues()).forEach(count -> count.pace.run(count::countInBackground));
     }
 
     private final class Count {

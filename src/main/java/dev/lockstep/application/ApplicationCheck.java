@@ -88,7 +88,7 @@ public class ApplicationCheck implements PeriodicJob {
         if (!faults.isEmpty() && WildFlyModules.deployed().applications().stream().anyMatch(one -> one.containsAll(parts))) {
             for (Fault fault : faults) {
                 LOG.log(Level.ERROR, fault.message());
-                ApplicationFaults.report(parts.get(0).loader(), fault);
+                ApplicationFaults.report(parts.getFirst().loader(), fault);
             }
         }
     }

@@ -133,7 +133,7 @@ public class SlowestReaderRepository extends PipelineRepository {
     private long largestBacklog(BacklogBound bound, Conditions among) {
         Cohorts cohorts = Cohorts.of(Backlog.OF_QUEUE).among("true" + among.sql());
         Largest largest = search(cohorts.forSums() + LARGEST, row -> new Largest(row.getLong("messages"), row.getBoolean("may_expire")),
-            among.between(List.of(bound.queueId()))).list().get(0);
+            among.between(List.of(bound.queueId()))).list().getFirst();
         if (largest.messages() < bound.most() || !largest.mayExpire()) {
             firstLive.remove(bound.queueId());
             return largest.messages();
@@ -141,7 +141,7 @@ public class SlowestReaderRepository extends PipelineRepository {
         Map<Long, Long> first = findFirstLive(bound.queueId(), among);
         return select(cohorts.splitting("h.is_awaited and h.may_expire").forSums() + LARGEST_LIVE, row -> row.getLong("messages"),
             among.between(List.of(bound.queueId()), bound.most(), SqlArray.bigints(first.keySet()), SqlArray.bigints(first.values())))
-            .list().get(0);
+            .list().getFirst();
     }
 
     private Map<Long, Long> findFirstLive(long queueId, Conditions among) {

@@ -93,7 +93,7 @@ public class UnfinishedPartitions implements PeriodicJob {
     @Override
     public void run(Run run) {
         watches.values().removeIf(watch -> System.nanoTime() - watch.usedAt > UNUSED_NANOS);
-        watches.values().stream().takeWhile(any -> run.continues()).forEach(Watch::tend);
+        watches.values().stream().takeWhile(_ -> run.continues()).forEach(Watch::tend);
     }
 
     private final class Watch {

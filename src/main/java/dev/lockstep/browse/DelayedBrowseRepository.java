@@ -138,7 +138,7 @@ public class DelayedBrowseRepository extends PipelineRepository {
     private DelayedList read(Queue queue, String page, @Nullable Object... values) {
         List<Row> rows = PayloadRows.read(this, new Pipeline(), page + SHOWN, MessageRowRepository.BYTES,
             (row, payload) -> row(queue, row, payload.text()), values);
-        return new DelayedList(rows.stream().map(Row::view).toList(), rows.isEmpty() ? null : rows.get(rows.size() - 1).next());
+        return new DelayedList(rows.stream().map(Row::view).toList(), rows.isEmpty() ? null : rows.getLast().next());
     }
 
     private Row row(Queue queue, ResultSet row, String stored) throws SQLException {

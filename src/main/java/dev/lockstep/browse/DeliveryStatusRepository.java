@@ -138,7 +138,7 @@ public class DeliveryStatusRepository extends PipelineRepository {
         Map<FilteredPartition, Set<Long>> excluded = new HashMap<>();
         for (Row row : rows.list()) {
             if (row.filtered() != null) {
-                excluded.computeIfAbsent(row.filtered(), any -> new HashSet<>()).add(row.standing().offset());
+                excluded.computeIfAbsent(row.filtered(), _ -> new HashSet<>()).add(row.standing().offset());
             }
         }
         excluded.forEach((place, offsets) -> matches.judge(place).matching(offsets).forEach(offsets::remove));

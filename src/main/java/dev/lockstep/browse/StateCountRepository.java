@@ -82,7 +82,7 @@ public class StateCountRepository extends PipelineRepository {
         run(pipeline);
         Listed<GroupStates> listed = Listed.of(groups.list().stream().map(GroupRow::states).toList(), MAX_GROUPS);
         return new QueueStates(queue.name(), delayed.first().orElse(0L), dead.values().stream().mapToLong(Long::longValue).sum(),
-            MAX_COUNTED, exact, !groups.list().get(0).exists(), listed.rows(), listed.truncated());
+            MAX_COUNTED, exact, !groups.list().getFirst().exists(), listed.rows(), listed.truncated());
     }
 
     private static GroupRow group(ResultSet row, Map<String, Long> dead) throws SQLException {

@@ -149,7 +149,7 @@ public class UnsettledRepository extends PipelineRepository {
             }
         }
         return new UnsettledList(payloads.add(queue, walk.found),
-            places.count() < limit + 2 ? null : Start.text(places.list().get(limit + 1).get(0).partitionId() + 1, 0));
+            places.count() < limit + 2 ? null : Start.text(places.list().get(limit + 1).getFirst().partitionId() + 1, 0));
     }
 
     private static List<Range> ranges(Queue queue, String group, Kind kind, ResultSet row) throws SQLException {

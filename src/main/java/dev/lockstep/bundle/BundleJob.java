@@ -132,7 +132,7 @@ public class BundleJob implements PeriodicJob, Polled {
             } else if (some.size() > 1) {
                 some.forEach(timer -> lookOrSplit(List.of(timer), now, run));
             } else {
-                run.failed("the bundle of the timer " + some.get(0).key() + " could not be read", e);
+                run.failed("the bundle of the timer " + some.getFirst().key() + " could not be read", e);
             }
         }
     }
@@ -149,7 +149,7 @@ public class BundleJob implements PeriodicJob, Polled {
         Map<Waiting, String> ended = new HashMap<>();
         Map<UUID, Held> holders = new HashMap<>();
         sights.forEach((timer, rows) -> {
-            Sight sight = rows.list().get(0);
+            Sight sight = rows.list().getFirst();
             String headers = MessageHeaders.text(OutcomeDecision.headers(sight, timer.millisLeft() <= 0));
             if (headers != null) {
                 ended.put(timer, headers);

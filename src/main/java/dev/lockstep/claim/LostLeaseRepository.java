@@ -55,7 +55,7 @@ public class LostLeaseRepository extends PipelineRepository {
             CursorLockRepository.lock(again, cursors);
         } else {
             // only an insert notices a row that is not committed yet
-            again.probe(NO_WAIT, () -> PopRepository.createCursors(again, group, List.of(delivery.claims().get(0).candidate())));
+            again.probe(NO_WAIT, () -> PopRepository.createCursors(again, group, List.of(delivery.claims().getFirst().candidate())));
         }
         Rows<Boolean> now = hasLease(again, group, delivery);
         run(again);

@@ -70,7 +70,7 @@ public class MessageSkipper {
         windows.run(pipeline -> PopRepository.pass(pipeline, request.group(), scan.passed));
         Candidates after = scan.passed.isEmpty() ? locked : reload.get();
         Map<Long, Candidate> byId = new HashMap<>(after.byId());
-        scan.found.forEach((id, window) -> byId.computeIfPresent(id, (same, candidate) -> candidate.with(window)));
+        scan.found.forEach((id, window) -> byId.computeIfPresent(id, (_, candidate) -> candidate.with(window)));
         return new Skipped(new Candidates(after.now(), byId), !unread.isEmpty() || !scan.passed.isEmpty());
     }
 
@@ -100,7 +100,7 @@ public class MessageSkipper {
             long wanted = Math.min(request.batch(), ClaimDecision.MAX_BYTES / Candidate.BYTES_PER_MESSAGE);
             MatchRun next = next(candidate, wanted);
             List<Judged> judged = judge(candidate, next);
-            if (!candidate.conflation() && !judged.isEmpty() && judged.get(0).isDropped()) {
+            if (!candidate.conflation() && !judged.isEmpty() && judged.getFirst().isDropped()) {
                 // expired messages seldom come alone
                 next = next(candidate, wanted + Candidate.LOOK_AHEAD);
                 judged = judge(candidate, next);
@@ -110,14 +110,14 @@ public class MessageSkipper {
             giveUps.giveUp(candidate, request.group(), dropped.stream().filter(one -> one.verdict().isGivenUp())
                 .map(one -> new GivenUp(one.offset(), one.verdict(), one.attempts(), 0)).toList());
             List<Long> live = judged.stream().skip(dropped.size()).takeWhile(Predicate.not(Judged::isDropped)).map(Judged::offset).toList();
-            long start = live.isEmpty() ? next.end() : live.get(0);
+            long start = live.isEmpty() ? next.end() : live.getFirst();
             boolean mayHaveNewer = candidate.conflation() && next.end() < candidate.newestEnd() && start > candidate.next();
             // the lease of a conflating group covers what lies before its message
             if (start > candidate.next() && (!candidate.conflation() || live.isEmpty() || mayHaveNewer)) {
                 passed.add(new ClaimDecision.Passed(candidate, start - 1));
             }
             if (!live.isEmpty() && !mayHaveNewer) {
-                found.put(candidate.partitionId(), Objects.requireNonNull(candidate.window()).found(live.get(live.size() - 1) + 1, live));
+                found.put(candidate.partitionId(), Objects.requireNonNull(candidate.window()).found(live.getLast() + 1, live));
             }
         }
 

@@ -153,7 +153,7 @@ public class PopRepository extends PipelineRepository {
 
     /** Adds the statements that count expired leases, and move the group over messages that are not for it or are given up. */
     public void move(Pipeline pipeline, List<ClaimDecision> decisions) {
-        String group = decisions.get(0).request().group();
+        String group = decisions.getFirst().request().group();
         for (ClaimDecision decision : decisions) {
             decision.expired().forEach(expired -> countExpired(pipeline, group, expired));
         }

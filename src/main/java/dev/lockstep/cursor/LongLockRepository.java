@@ -59,7 +59,7 @@ public final class LongLockRepository {
             cursors.add(cursor);
             all.add(offset);
         }));
-        probe(pipeline, cursors, SqlArray.uuids(cursors, any -> token), OPEN_BY_OFFSET, SqlArray.bigints(all), PATIENCE);
+        probe(pipeline, cursors, SqlArray.uuids(cursors, _ -> token), OPEN_BY_OFFSET, SqlArray.bigints(all), PATIENCE);
     }
 
     private static @Nullable UUID token(Ack ack) {

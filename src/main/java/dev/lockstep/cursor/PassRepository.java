@@ -34,7 +34,7 @@ public class PassRepository extends PipelineRepository {
 
     /** Adds the statement that moves all groups to the last offsets of partitions that are empty now. */
     public void passRemoved(Pipeline pipeline, Map<Long, Long> lastOffsets) {
-        pass(pipeline, lastOffsets, any -> true);
+        pass(pipeline, lastOffsets, _ -> true);
     }
 
     /** Adds the statement that moves the other groups over messages for one group, where they have settled all before them. */

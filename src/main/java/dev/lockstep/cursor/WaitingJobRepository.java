@@ -79,7 +79,7 @@ public class WaitingJobRepository extends PipelineRepository {
 
             Pipeline pipeline = new Pipeline();
             OpenMessageWriteRepository.open(pipeline, cursor, page.stream().filter(one -> wanted.contains(one.offset())).toList(), false);
-            CursorWriteRepository.pass(pipeline, cursor, CursorWrites.Progress.of(marks), page.get(0).dueAt(), page.size());
+            CursorWriteRepository.pass(pipeline, cursor, CursorWrites.Progress.of(marks), page.getFirst().dueAt(), page.size());
             run(pipeline);
         }
     }

@@ -35,7 +35,7 @@ record FieldCondition(String field, Operator operator, JsonNode operand, Purpose
         }
 
         String text() {
-            return spellings.get(0);
+            return spellings.getFirst();
         }
     }
 
@@ -51,7 +51,7 @@ record FieldCondition(String field, Operator operator, JsonNode operand, Purpose
                 + " put the value in quotes"
                 + (mayBeProperty ? ". For a JMS property, use " + PROPERTIES + field.substring(HEADERS.length()) : ""));
         }
-        return FilterValues.rounded(operand).filter(any -> purpose == Purpose.GROUP).findFirst()
+        return FilterValues.rounded(operand).filter(_ -> purpose == Purpose.GROUP).findFirst()
             .map(number -> "where: a group compares numbers as doubles, so it would store " + Warnings.shown(number.asText()) + " as "
                 + FilterValues.json(number) + " and could not tell it from its neighbours; send such a value as a string");
     }

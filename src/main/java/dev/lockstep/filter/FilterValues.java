@@ -57,7 +57,7 @@ final class FilterValues {
         }
         JsonNode found = NODES.missingNode();
         if (parser.currentToken().isStructStart()) {
-            String step = path.get(0);
+            String step = path.getFirst();
             int wanted = INDEX.matcher(step).matches() ? Integer.parseInt(step) : -1;
             boolean isArray = parser.hasToken(JsonToken.START_ARRAY);
             for (int index = 0; !parser.nextValue().isStructEnd(); index++) {

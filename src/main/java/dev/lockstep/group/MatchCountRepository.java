@@ -111,7 +111,7 @@ public class MatchCountRepository extends PipelineRepository {
             row -> new Outdated(place(row), row.getLong("useless_end"), row.getLong("first"), row.getLong("next_offset")),
             place.queueId(), place.group(), place.partitionId());
         run(reading);
-        return found.first().map(next -> hasTurn.list().get(0) ? write(next) : Progress.BUSY).orElse(Progress.DONE);
+        return found.first().map(next -> hasTurn.list().getFirst() ? write(next) : Progress.BUSY).orElse(Progress.DONE);
     }
 
     private Progress write(Outdated next) {

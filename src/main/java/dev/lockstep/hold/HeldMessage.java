@@ -39,7 +39,7 @@ public sealed interface HeldMessage {
      */
     record Taken(PoppedMessage message, CursorKey cursor, UUID token, long committed, long start, long behind, MessageMemory memory) {
         static Taken of(Delivery delivery, PoppedMessage message) {
-            Claim claim = delivery.claims().get(0);
+            Claim claim = delivery.claims().getFirst();
             return new Taken(message, new CursorKey(claim.partitionId(), message.consumerGroup()), delivery.leaseToken(),
                 claim.candidate().nextRead() - 1, claim.start(), claim.candidate().nextOffset() - message.offset() - 1,
                 delivery.decision().request().memory());
@@ -64,7 +64,7 @@ public sealed interface HeldMessage {
             Rows<Long> moved = CursorWriteRepository.move(pipeline,
                 List.of(new Move(taken.cursor(), last, last - taken.start() + 1, token(), null)));
             Rows<String> now = HeldRepository.session(pipeline);
-            return () -> now.first().filter(any -> moved.count() == 1);
+            return () -> now.first().filter(_ -> moved.count() == 1);
         }
 
         /** The rollback has done that, unless a lease came before the transaction. */
@@ -86,7 +86,7 @@ public sealed interface HeldMessage {
             // JPA can send the function, which needs no planner settings before it
             Rows<?> closed = prefersFunctions ? OpenMessageWriteRepository.closeByFunction(pipeline, open)
                 : OpenMessageWriteRepository.close(pipeline, open);
-            return () -> now.first().filter(any -> closed.count() == all.size());
+            return () -> now.first().filter(_ -> closed.count() == all.size());
         }
 
         @Override
@@ -152,7 +152,7 @@ public sealed interface HeldMessage {
         }
 
         private Claim claim() {
-            return delivery.claims().get(0);
+            return delivery.claims().getFirst();
         }
     }
 

@@ -132,12 +132,12 @@ public class HeldMessages {
         Pipeline pipeline = new Pipeline();
         if (decision.claims().isEmpty() || !decision.passed().isEmpty()) {
             pops.move(pipeline, List.of(decision));
-        } else if (!decision.claims().get(0).candidate().hasCursor()) {
+        } else if (!decision.claims().getFirst().candidate().hasCursor()) {
             createCursors(pipeline, queue, partitionId);
         } else {
             Supplier<List<Delivery>> claimed = pops.claim(pipeline, Claims.of(List.of(decision)), true);
             DatabaseSession session = held.beginHandler(pipeline);
-            Delivery delivery = claimed.get().get(0);
+            Delivery delivery = claimed.get().getFirst();
             return new Found(delivery.messages().stream().<HeldMessage>map(message ->
                 new HeldMessage.Locked(HeldMessage.Taken.of(delivery, message), session, false, null)).toList(), Recheck.ON_EVENT);
         }
@@ -192,7 +192,7 @@ public class HeldMessages {
      * @return to be asked once the pipeline has run: whether this worker still had all of them
      */
     public BooleanSupplier complete(Pipeline pipeline, List<HeldMessage> all) {
-        HeldMessage message = all.get(all.size() - 1);
+        HeldMessage message = all.getLast();
         Supplier<Optional<String>> session = message.complete(pipeline, all, planner.prefersFunctions());
         notifier.countCompletedAfterCommit(all.size());
         if (message.lease() != null && message.lease().holdsOthersBack()) {

@@ -51,7 +51,7 @@ public class ReservationRepository extends PipelineRepository {
         pipeline.update(END, held.token());
         Rows<Instant> now = pipeline.query("select clock_timestamp() as now", row -> Columns.instant(row, "now"));
         run(pipeline);
-        if (locked.first().filter(cursor -> isUntouched(cursor.state(), held, now.list().get(0))).isEmpty()) {
+        if (locked.first().filter(cursor -> isUntouched(cursor.state(), held, now.list().getFirst())).isEmpty()) {
             return false;
         }
         Pipeline claim = new Pipeline();

@@ -82,7 +82,7 @@ public class GateJob implements PeriodicJob, Polled {
     private void count(List<BacklogBound> bounds, Run run) {
         long start = System.nanoTime();
         Map<Long, String> found = new HashMap<>();
-        bounds.stream().takeWhile(any -> run.continues()).forEach(bound ->
+        bounds.stream().takeWhile(_ -> run.continues()).forEach(bound ->
             transactions.call(() -> full.refusal(bound)).ifPresent(refusal -> found.put(bound.queueId(), refusal.getMessage())));
         fullQueues = found;
         countedAt = System.nanoTime();

@@ -150,9 +150,9 @@ public class IntakeJob implements PeriodicJob, DueMessages.Source<IntakeRow> {
     public boolean append(List<IntakeRow> batch) {
         List<IntakeRow> rows = batch.stream().filter(row -> !progress.isWaiting(row.destination())).toList();
         if (hasTurn && !rows.isEmpty()) {
-            hasTurn = transactions.retry(() -> service.move(rows, patience(rows.get(0))));
+            hasTurn = transactions.retry(() -> service.move(rows, patience(rows.getFirst())));
             if (hasTurn) {
-                progress.moved(rows.get(0).destination());
+                progress.moved(rows.getFirst().destination());
             }
         }
         return hasTurn;
@@ -169,7 +169,7 @@ public class IntakeJob implements PeriodicJob, DueMessages.Source<IntakeRow> {
 
     @Override
     public void setAside(List<IntakeRow> batch, RuntimeException failure, Run run) {
-        IntakeRow first = batch.get(0);
+        IntakeRow first = batch.getFirst();
         if (Scope.of(failure) == Scope.MESSAGE) {
             run.failed("a push in the intake for the queue " + first.queue() + " could not be appended", failure);
             boolean isHopeless = failure instanceof Refusal || progress.failures(first.destination()) >= MAX_FAILURES;

@@ -105,7 +105,7 @@ public class IntakeRepository extends PipelineRepository {
         Rows<Boolean> turn = pipeline.query(TAKE_TURN, row -> row.getBoolean(1));
         Rows<Integer> there = pipeline.query(COUNT, row -> row.getInt(1), known(rows));
         run(pipeline);
-        return turn.list().get(0) && there.list().get(0) == rows.size();
+        return turn.list().getFirst() && there.list().getFirst() == rows.size();
     }
 
     /** Adds the statement that stores messages for the partition Default of a queue. None is stored if the queue has another version. */
@@ -150,11 +150,11 @@ public class IntakeRepository extends PipelineRepository {
 
     /** The highest id that a queue has ever had. A restore sets it after it has loaded the rows. */
     long lastQueueId() {
-        return select(LAST_QUEUE, row -> row.getLong(1)).list().get(0);
+        return select(LAST_QUEUE, row -> row.getLong(1)).list().getFirst();
     }
 
     /** Whether one of the functions was ever called. */
     boolean wasUsed() {
-        return select(WAS_USED, row -> row.getBoolean(1)).list().get(0);
+        return select(WAS_USED, row -> row.getBoolean(1)).list().getFirst();
     }
 }

@@ -97,7 +97,7 @@ public class IntakeScanRepository extends PipelineRepository {
         Object[] values = Stream.concat(Stream.ofNullable(earlier).map(IntakeScan::snapshot),
             Stream.of(SqlArray.bigints(bounds.keySet()), SqlArray.bigints(bounds.values()), SqlArray.bigints(without, Destination::queueId),
                 SqlArray.texts(without, Destination::partition))).toArray();
-        IntakeScan scan = select(earlier == null ? ALL : SINCE, reader, values).list().get(0);
+        IntakeScan scan = select(earlier == null ? ALL : SINCE, reader, values).list().getFirst();
         return earlier == null || scan.history().equals(earlier.history()) ? scan : scan(null, bounds, without);
     }
 }

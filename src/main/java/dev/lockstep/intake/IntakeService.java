@@ -61,7 +61,7 @@ public class IntakeService {
         Pipeline writing = new Pipeline();
         List<NewMessage> messages = messages(rows);
         if (!messages.isEmpty()) {
-            append(writing, rows, messages, appends.lock(rows.get(0).origin(), Caller.DEFAULT_TENANT, messages));
+            append(writing, rows, messages, appends.lock(rows.getFirst().origin(), Caller.DEFAULT_TENANT, messages));
         }
         delete(writing, rows);
         acks.notifyOfCompleted(rows.stream().flatMap(row -> row.settled().stream()).toList(),
@@ -96,7 +96,7 @@ public class IntakeService {
         if (rows.stream().anyMatch(row -> locked.getOrDefault(row.queue(), row.queueId()) != row.queueId())) {
             throw queueIsGone();
         }
-        appends.writeEach(writing, rows.get(0).origin(), Caller.DEFAULT_TENANT, messages, state);
+        appends.writeEach(writing, rows.getFirst().origin(), Caller.DEFAULT_TENANT, messages, state);
     }
 
     /** Makes a push that cannot be appended a dead letter. False as for {@link #move}. */
@@ -107,7 +107,7 @@ public class IntakeService {
         List<PartitionName> target = List.of(new PartitionName(Objects.requireNonNull(row.queue()), row.destination().partition()));
         Pipeline creating = new Pipeline();
         partitions.createPartitions(creating, Caller.DEFAULT_TENANT, target);
-        LockedPartition partition = partitions.lockExisting(creating, Caller.DEFAULT_TENANT, target).partitions().get(target.get(0));
+        LockedPartition partition = partitions.lockExisting(creating, Caller.DEFAULT_TENANT, target).partitions().get(target.getFirst());
         if (partition == null || partition.queueId() != row.queueId()) {
             throw queueIsGone();
         }

@@ -50,7 +50,7 @@ final class Progress {
             if (queue.ids().isEmpty()) {
                 bounds.remove(queue.id());
             } else {
-                bounds.put(queue.id(), queue.ids().get(0));
+                bounds.put(queue.id(), queue.ids().getFirst());
             }
             news.put(queue.id(), queue.firstNew());
         }

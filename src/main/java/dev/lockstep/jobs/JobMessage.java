@@ -47,8 +47,8 @@ record JobMessage(long offset, UUID id, @Nullable UUID origin, boolean isCopy, b
      * its id. Ids sort by time, so the greatest is the latest.
      */
     private static Optional<UUID> newestOrigin(List<JobMessage> named) {
-        if (named.get(0).isStoredOriginal()) {
-            return Optional.of(named.get(0).id);
+        if (named.getFirst().isStoredOriginal()) {
+            return Optional.of(named.getFirst().id);
         }
         List<UUID> copies = named.stream().filter(JobMessage::isCopy).map(JobMessage::id).toList();
         return named.stream().map(JobMessage::origin).filter(Objects::nonNull).filter(origin -> !copies.contains(origin))
@@ -65,7 +65,7 @@ record JobMessage(long offset, UUID id, @Nullable UUID origin, boolean isCopy, b
         List<JobMessage> latest = new ArrayList<>();
         for (JobMessage message : named) {
             UUID origin = message.hasUnknownOrigin() ? null : message.origin;
-            List<JobMessage> job = origin == null ? latest : jobs.computeIfAbsent(origin, any -> new ArrayList<>());
+            List<JobMessage> job = origin == null ? latest : jobs.computeIfAbsent(origin, _ -> new ArrayList<>());
             job.add(message);
             jobs.put(message.id, job);
             latest = message.isCopy ? latest : job;

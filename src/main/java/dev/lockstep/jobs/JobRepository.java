@@ -195,7 +195,7 @@ public class JobRepository extends PipelineRepository {
         select(isIndexed() ? FIND_ALL_BY_INDEX : FIND_ALL_WITHOUT_INDEX, row -> {
             Name name = new Name(row.getLong("partition_id"), row.getString("sought"));
             if (!row.getString("kind").equals("delayed")) {
-                collect(row, named.computeIfAbsent(name, any -> new LinkedHashMap<>()));
+                collect(row, named.computeIfAbsent(name, _ -> new LinkedHashMap<>()));
             }
             places.put(new Match(name.partitionId(), name.transactionId(), Columns.uuid(row, "message_id")),
                 place(row, name.transactionId()));
@@ -221,7 +221,7 @@ public class JobRepository extends PipelineRepository {
     private static void collect(ResultSet row, Map<Long, JobMessage> messages) throws SQLException {
         JobMessage read = new JobMessage(row.getLong("message_offset"), Columns.uuid(row, "message_id"), Columns.uuid(row, "origin"),
             row.getBoolean("is_copy"), row.getString("kind").equals("stored"), new ArrayList<>());
-        JobMessage message = messages.computeIfAbsent(read.offset(), any -> read);
+        JobMessage message = messages.computeIfAbsent(read.offset(), _ -> read);
         if (row.getString("consumer_group") != null) {
             message.letters().add(letter(row));
         }

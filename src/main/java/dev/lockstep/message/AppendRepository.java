@@ -94,7 +94,7 @@ final class AppendRepository {
         Map<Long, Long> largest = largest(appends, texts);
         Set<Long> withTtl = appends.stream().filter(append -> append.message().attributes().ttlMillis() != null)
             .map(append -> append.partition().id()).collect(Collectors.toSet());
-        pipeline.update(GROW, appends.get(0).message().attributes().onlyGroup() != null,
+        pipeline.update(GROW, appends.getFirst().message().attributes().onlyGroup() != null,
             SqlArray.bigints(decision.tails(), Tail::partitionId), SqlArray.bigints(decision.tails(), Tail::nextOffset),
             SqlArray.bigints(decision.tails(), Tail::lastCreatedAt),
             SqlArray.bigints(decision.tails(), tail -> largest.get(tail.partitionId())),

@@ -63,12 +63,12 @@ public class FastAppendRepository extends PipelineRepository {
         // if other writes follow, the message goes with them
         if (all.size() > 1 || pipeline.expectsAnother() || !planner.prefersFunctions()) {
             pipeline.expectAnother();
-            if (planner.prefersFunctions() && all.stream().allMatch(one -> one.target().equals(all.get(0).target()))) {
-                pipeline.query(WAIT_IN_LINE, row -> true, all.get(0).partition(), tenant, all.get(0).queue());
+            if (planner.prefersFunctions() && all.stream().allMatch(one -> one.target().equals(all.getFirst().target()))) {
+                pipeline.query(WAIT_IN_LINE, row -> true, all.getFirst().partition(), tenant, all.getFirst().queue());
             }
             return messages.lockAndLoad(pipeline, tenant, all);
         }
-        NewMessage message = all.get(0);
+        NewMessage message = all.getFirst();
         Version queue = queues.lastSeen(tenant, message.queue()).orElse(null);
         if (queue == null || !knows(queue.setOptions()) || !isPlain(message)) {
             return load(pipeline, tenant, message);

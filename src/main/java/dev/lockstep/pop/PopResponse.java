@@ -40,7 +40,7 @@ public record PopResponse(boolean success, String queue, @Nullable String partit
                            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean sharedAcks,
                            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long retryLimit, Retries retries) {
         static Prefetch of(Delivery delivery, boolean recordsSteps) {
-            Claim first = delivery.claims().get(0);
+            Claim first = delivery.claims().getFirst();
             boolean ordered = delivery.decision().shared() == null;
             List<Long> ttls = delivery.messages().stream().map(PoppedMessage::ttlMillis).toList();
             boolean allowed = !first.candidate().rule().countsDeliveries();
@@ -67,7 +67,7 @@ public record PopResponse(boolean success, String queue, @Nullable String partit
         if (delivery.isEmpty()) {
             return new PopResponse(true, queue, null, null, "", request.group(), List.of(), 0, marks, null, () -> { });
         }
-        PoppedMessage first = delivery.messages().get(0);
+        PoppedMessage first = delivery.messages().getFirst();
         return new PopResponse(true, queue, first.partition(), first.partitionId(), delivery.leaseId(), request.group(),
             delivery.messages(), delivery.claims().size(), marks,
             request.perPartition() > 0 ? Prefetch.of(delivery, pops.recordsSteps()) : null, () -> pops.release(request, delivery));

@@ -100,7 +100,7 @@ public class PopService {
         return () -> {
             Map<PopCall, Optional<Delivery>> deliveries = new HashMap<>();
             byKind.forEach((some, decisions) -> {
-                Iterator<Optional<Delivery>> claimed = claim(some.get(0), decisions.get(), company, calls.size() == 1).iterator();
+                Iterator<Optional<Delivery>> claimed = claim(some.getFirst(), decisions.get(), company, calls.size() == 1).iterator();
                 some.forEach(call -> deliveries.put(call, claimed.next()));
             });
             deliveries.forEach((call, delivery) -> delivery.ifPresent(call::claimed));
@@ -111,10 +111,10 @@ public class PopService {
 
     /** Adds the statements that lock the candidates of calls of one kind. The result decides. */
     private Supplier<List<ClaimDecision>> lock(Pipeline pipeline, List<PopCall> calls, Company company) {
-        UUID tenant = calls.get(0).tenant();
+        UUID tenant = calls.getFirst().tenant();
         List<PopRequest> requests = calls.stream().map(PopCall::request).toList();
-        if (calls.get(0).target() instanceof PopCall.Named named) {
-            return lockNamed(pipeline, tenant, requests.get(0), named.partition());
+        if (calls.getFirst().target() instanceof PopCall.Named named) {
+            return lockNamed(pipeline, tenant, requests.getFirst(), named.partition());
         }
         List<Long> ids = calls.stream().flatMap(call -> call.partitionIds().stream()).distinct().toList();
         Supplier<Candidates> loaded = partitions.lockById(pipeline, tenant, requests, ids);
@@ -177,10 +177,10 @@ public class PopService {
             decisions.forEach(ClaimDecision::withoutWaiting);
         }
         if (isOnly && !any.request().memory().isOfHandler()) {
-            CallMemory.takeForMessages(decisions.get(0).bytes());
+            CallMemory.takeForMessages(decisions.getFirst().bytes());
         }
         if (any.target() instanceof PopCall.Named named && !named.offsets().isEmpty()) {
-            return List.of(Optional.of(claimChosen(decisions.get(0), named.offsets())));
+            return List.of(Optional.of(claimChosen(decisions.getFirst(), named.offsets())));
         }
         List<ClaimDecision> fitting = decisions.stream().filter(decision -> isOnly || joinsBatch(decision)).toList();
         Iterator<Delivery> deliveries = fitting.isEmpty() ? Collections.emptyIterator() : write(fitting, company.isBatch()).iterator();
@@ -198,7 +198,7 @@ public class PopService {
         if (decision.shared() != null) {
             return handOuts.serve(decision, offsets);
         }
-        return decision.claims().stream().allMatch(claim -> offsets.contains(claim.start())) ? write(List.of(decision), false).get(0)
+        return decision.claims().stream().allMatch(claim -> offsets.contains(claim.start())) ? write(List.of(decision), false).getFirst()
             : Delivery.nothing(decision.request());
     }
 

@@ -47,7 +47,7 @@ public class LifetimeJob implements PeriodicJob {
         if (System.nanoTime() - reachedAt > OUTAGE_NANOS) {
             reachableSince = System.nanoTime();
         } else {
-            ended.stream().takeWhile(any -> run.continues()).forEach(what -> close(what, run));
+            ended.stream().takeWhile(_ -> run.continues()).forEach(what -> close(what, run));
         }
 
         reachedAt = System.nanoTime();

@@ -134,7 +134,7 @@ public class QueuesService implements Queues {
     @Override
     public Optional<Leased> take(String queue, String partition, List<Long> offsets, int leaseSeconds) {
         return call(queue, partition, () -> pulls.take(Caller.ANONYMOUS, queue, partition, offsets, leaseSeconds))
-            .map(lease -> leased(lease.messages().get(0).message()));
+            .map(lease -> leased(lease.messages().getFirst().message()));
     }
 
     @Override

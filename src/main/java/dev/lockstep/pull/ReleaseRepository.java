@@ -51,7 +51,7 @@ public class ReleaseRepository extends PipelineRepository {
     void shorten(UUID tenant, String group, LeaseId lease, long last) {
         Pipeline writing = new Pipeline();
         for (PartitionsReady partition : own(tenant, group, lease)) {
-            CursorKey cursor = new CursorKey(partition.partitionIds().get(0), group);
+            CursorKey cursor = new CursorKey(partition.partitionIds().getFirst(), group);
             LongLockRepository.failIfHeld(writing, lease.token(), Map.of(cursor, List.of()));
             LeaseRepository.shorten(writing, lease.token(), cursor, last);
         }
@@ -64,7 +64,7 @@ public class ReleaseRepository extends PipelineRepository {
         Pipeline writing = new Pipeline();
         if (!own.isEmpty()) {
             Map<CursorKey, List<Long>> messages = own.stream()
-                .collect(Collectors.toMap(partition -> new CursorKey(partition.partitionIds().get(0), group), any -> offsets));
+                .collect(Collectors.toMap(partition -> new CursorKey(partition.partitionIds().getFirst(), group), _ -> offsets));
             LongLockRepository.failIfHeld(writing, lease.token(), messages);
             LeaseRepository.release(writing, lease.token(), messages, 0);
         }

@@ -59,7 +59,7 @@ public class PushService {
      * nothing of it is stored. The same holds for a call that is refused.
      */
     public List<Optional<List<ItemResponse>>> pushTogether(List<PushCall> calls) {
-        UUID tenant = calls.get(0).tenant();
+        UUID tenant = calls.getFirst().tenant();
         Pipeline load = new Pipeline();
         List<NewMessage> messages = calls.stream().flatMap(call -> call.fitting().stream()).toList();
         Supplier<PushState> loaded = appends.lock(load, Origin.PUSH, tenant, messages, Appends.Locking.SKIP);
@@ -74,7 +74,7 @@ public class PushService {
 
     private Iterator<Result> write(Origin origin, List<PushCall> calls, PushState state) {
         return repository.runAlone(write ->
-            appends.write(write, origin, calls.get(0).tenant(), calls.stream().map(PushCall::fitting).toList(), state)).iterator();
+            appends.write(write, origin, calls.getFirst().tenant(), calls.stream().map(PushCall::fitting).toList(), state)).iterator();
     }
 
     private List<ItemResponse> responses(PushCall call, Iterator<Result> results, PushState state) {
@@ -82,7 +82,7 @@ public class PushService {
         List<ItemResponse> responses = call.responses(results);
         List<String> warnings = state.isMaintenance() ? warningsInMaintenance(call) : state.warnings(call.fitting());
         if (!warnings.isEmpty()) {
-            responses.set(0, responses.get(0).with(warnings));
+            responses.set(0, responses.getFirst().with(warnings));
         }
         return responses;
     }

@@ -41,12 +41,12 @@ public final class WaitingPop {
 
     /** @param whenReady starts a thread that claims for itself */
     public static WaitingPop ofWorker(Caller caller, PopTarget target, PopRequest request, Runnable whenReady) {
-        return new WaitingPop(caller, target, request, nothing -> whenReady.run(), why -> whenReady.run(), Kind.WORKER);
+        return new WaitingPop(caller, target, request, _ -> whenReady.run(), why -> whenReady.run(), Kind.WORKER);
     }
 
     /** A client that only wants to know when to pop. */
     public static WaitingPop ofWatcher(Caller caller, PopTarget target, PopRequest request, Runnable whenReady) {
-        return new WaitingPop(caller, target, request, nothing -> whenReady.run(), why -> whenReady.run(), Kind.WATCHER);
+        return new WaitingPop(caller, target, request, _ -> whenReady.run(), why -> whenReady.run(), Kind.WATCHER);
     }
 
     public Caller caller() {

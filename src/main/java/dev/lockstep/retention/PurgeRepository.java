@@ -64,7 +64,7 @@ public class PurgeRepository extends PipelineRepository {
         MessageRemovalRepository.moveStarts(pipeline, ids, ends);
         pipeline.update(ADD, ids, SqlArray.bigints(ranges, Range::first), ends);
         run(pipeline);
-        return stored.list().get(0);
+        return stored.list().getFirst();
     }
 
     /** Deletes at most so many purged messages, behind those of the skipped partitions. Returns whether there were any. */

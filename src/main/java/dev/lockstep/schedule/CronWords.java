@@ -98,6 +98,6 @@ final class CronWords {
 
     private static String joined(List<String> parts, String conjunction) {
         int last = parts.size() - 1;
-        return last == 0 ? parts.get(0) : String.join(", ", parts.subList(0, last)) + " " + conjunction + " " + parts.get(last);
+        return last == 0 ? parts.getFirst() : String.join(", ", parts.subList(0, last)) + " " + conjunction + " " + parts.get(last);
     }
 }

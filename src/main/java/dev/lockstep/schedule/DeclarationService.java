@@ -89,7 +89,7 @@ public class DeclarationService {
         }
         created.pause(true, now);
         return Optional.of("The schedule " + created.name() + " begins paused, because it replaces the paused schedule "
-            + paused.get(0).name() + " of the same queue, partition and group. Resume it if it is another job");
+            + paused.getFirst().name() + " of the same queue, partition and group. Resume it if it is another job");
     }
 
     private static boolean replaces(Declaration declaration, Schedule stored, Instant now) {

@@ -107,6 +107,6 @@ public class DiskReserveRepository extends PipelineRepository {
     }
 
     private long number(String sql) {
-        return search(sql, row -> row.getLong(1)).list().get(0);
+        return search(sql, row -> row.getLong(1)).list().getFirst();
     }
 }

@@ -104,7 +104,7 @@ public class StorageRepository extends PipelineRepository {
 
     private long used(Relation table) {
         return table.files() < SMALLEST_SAMPLED ? table.files()
-            : search("select " + table.sample(), row -> table.scaled(row.getLong("bytes")), 100 * table.share()).list().get(0);
+            : search("select " + table.sample(), row -> table.scaled(row.getLong("bytes")), 100 * table.share()).list().getFirst();
     }
 
     /** A table without pages is empty, or on another machine, where all of it would be read. */

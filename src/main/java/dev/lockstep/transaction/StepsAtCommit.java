@@ -139,7 +139,7 @@ public class StepsAtCommit {
     /** Whether the steps together do what they would do one after the other. */
     private static boolean arePlainPushes(List<StepCall> calls) {
         return !NewMessage.repeatAnId(StepRepository.all(calls, StepCall::messages)) && calls.stream().allMatch(call ->
-            call.caller().equals(calls.get(0).caller()) && call.acks().isEmpty() && call.step().keys().isEmpty()
+            call.caller().equals(calls.getFirst().caller()) && call.acks().isEmpty() && call.step().keys().isEmpty()
                 && call.step().timers().isEmpty() && call.step().positions().isEmpty());
     }
 
@@ -155,6 +155,6 @@ public class StepsAtCommit {
             call.step().timers().forEach(step::timer);
             call.step().positions().forEach(step::position);
         }
-        return StepCall.of(calls.get(0).caller(), step, null).atCommit();
+        return StepCall.of(calls.getFirst().caller(), step, null).atCommit();
     }
 }

@@ -73,11 +73,11 @@ final class ApplicationCode {
         try {
             return call("a callback at the end of a request", () -> {
                 handler.context().execute(() -> result.add(code.get()));
-                return result.get(0);
+                return result.getFirst();
             });
         } catch (RuntimeException | Error e) {
             failures.add("a request of " + handler.type().getName(), e);
-            return result.isEmpty() ? failed.apply(e) : result.get(0);
+            return result.isEmpty() ? failed.apply(e) : result.getFirst();
         }
     }
 

@@ -71,7 +71,7 @@ final class Assignment {
 
     /** Returns the running message of an ordered partition, once, if those behind it must be given back. */
     synchronized Optional<HeldMessage> cutShort() {
-        if (isCutShort || !isStale() || messages.get(0).isShared()) {
+        if (isCutShort || !isStale() || messages.getFirst().isShared()) {
             return Optional.empty();
         }
         isCutShort = true;

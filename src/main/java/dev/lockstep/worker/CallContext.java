@@ -135,7 +135,7 @@ final class CallContext implements HandlerContext {
         requireTransaction();
         Step step = new Step().key(operation);
         try {
-            KeyResult result = SecondConnection.explainToHandler(() -> steps.applyNow(caller, step)).keys().get(0);
+            KeyResult result = SecondConnection.explainToHandler(() -> steps.applyNow(caller, step)).keys().getFirst();
             if (operation instanceof KeyOperation.Write write && ((KeyResult.Written) result).applied()) {
                 output.note(write);
             }

@@ -49,7 +49,7 @@ final class Completer {
             enter(slots.getAsInt() == 1 ? 1 : REPORTS_PER_SLOT);
             unhurried.add(arrival);
         }
-        arrival.done().whenComplete((any, failure) -> {
+        arrival.done().whenComplete((_, failure) -> {
             forget(arrival);
             start(report);
         });

@@ -55,7 +55,7 @@ final class Deadline implements Synchronization {
 
     static Deadline withoutTransaction(CallState call, Duration timeout, Function<Throwable, Disposition> ofTimeout,
                                        Consumer<Disposition> settle) {
-        Deadline deadline = new Deadline(call, timeout, Optional.empty(), new Takeover(ofTimeout, any -> { }, settle));
+        Deadline deadline = new Deadline(call, timeout, Optional.empty(), new Takeover(ofTimeout, _ -> { }, settle));
         deadline.afterCompletion(Status.STATUS_NO_TRANSACTION);
         return deadline;
     }
@@ -96,7 +96,7 @@ final class Deadline implements Synchronization {
             takeOver(timedOut, afterwards);
         } finally {
             // while a thread hangs in the flush, WildFly rolls back without telling anybody
-            rollbackDelay.filter(any -> call.isAbandoned()).ifPresent(this::assumeEndWithin);
+            rollbackDelay.filter(_ -> call.isAbandoned()).ifPresent(this::assumeEndWithin);
         }
     }
 

@@ -28,7 +28,7 @@ final class HandlerLog {
 
     /** The same at once, for a handler that has stopped. */
     void finish(String handler) {
-        writeLeftOut(handler, any -> true);
+        writeLeftOut(handler, _ -> true);
     }
 
     private void writeLeftOut(String handler, Predicate<CallLog> isDue) {

@@ -76,7 +76,7 @@ final class HandlerTransaction {
 
     /** If the thread is in a rollback, returns its reason. The caller must then settle the messages. */
     Optional<Disposition> takeOverRollback() {
-        return rollingBack.filter(any -> !hasSettler.getAndSet(true));
+        return rollingBack.filter(_ -> !hasSettler.getAndSet(true));
     }
 
     /** Whether the commit was sent, and the connection broke before its answer. Only the database knows the outcome. */

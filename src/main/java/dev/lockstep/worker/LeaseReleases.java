@@ -40,7 +40,7 @@ final class LeaseReleases {
     /** Releases messages that could not be settled. They are delivered again after a pause. */
     void redeliver(List<HeldMessage> messages) {
         release(messages, MessageSource.PAUSE);
-        awaitRedelivery(messages.get(0));
+        awaitRedelivery(messages.getFirst());
     }
 
     /** Releases the messages that wait behind this running one in its ordered partition. */
@@ -72,7 +72,7 @@ final class LeaseReleases {
     void release(List<HeldMessage> messages, Duration delay) {
         worker.buffer().forget(messages);
         messages.stream().filter(held -> held.lease() != null).collect(Collectors.groupingBy(HeldMessage::token)).values().forEach(some -> {
-            HeldMessage.LeasedBatch batch = Objects.requireNonNull(some.get(0).lease());
+            HeldMessage.LeasedBatch batch = Objects.requireNonNull(some.getFirst().lease());
             pending.incrementAndGet();
             services.releases().run(() -> services.leases().release(batch, some, delay.toMillis()), batch.lease().seconds(),
                 pending::decrementAndGet);

@@ -121,7 +121,8 @@ final class LeasingSource implements MessageSource {
         return memory.during(() -> selector.next((partition, offsets) -> services.pulls()
                 .take(Caller.ANONYMOUS, plan.queue(), partition, offsets, plan.leaseSeconds(), memory, queue.holder())
                 .map(LeasedBatch::messages),
-            leased -> leased.get(0).message().offset()).orElse(List.of()), leased -> leased.stream().map(HeldMessage::message).toList());
+            leased -> leased.getFirst().message().offset()).orElse(List.of()),
+            leased -> leased.stream().map(HeldMessage::message).toList());
     }
 
     private Optional<Assignment> pop() {
@@ -135,14 +136,14 @@ final class LeasingSource implements MessageSource {
     /** Buffers the messages of a work queue, and assigns those of an ordered partition to the calling slot. */
     private Poll accept(Found leased, Consumer<Ending> afterTransaction) {
         List<HeldMessage> messages = leased.messages();
-        if (messages.isEmpty() || messages.get(0).isShared()) {
+        if (messages.isEmpty() || messages.getFirst().isShared()) {
             buffer.add(messages);
             return Poll.nothing(leased.recheck());
         }
         if (!worker.plan().isTransactional()) {
             return new Poll(assignWhole(messages), leased.recheck());
         }
-        Found locked = begin(messages, () -> services.messages().lock(messages.get(0)));
+        Found locked = begin(messages, () -> services.messages().lock(messages.getFirst()));
         messages.stream().skip(locked.messages().size()).forEach(HeldMessage::releaseMemory);
         if (locked.messages().isEmpty()) {
             services.transaction().rollBack();

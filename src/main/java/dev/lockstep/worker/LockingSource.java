@@ -27,7 +27,7 @@ final class LockingSource implements MessageSource {
             if (found.messages().isEmpty()) {
                 return found.recheck() instanceof Recheck.After;
             }
-            long offset = found.messages().get(0).message().offset();
+            long offset = found.messages().getFirst().message().offset();
             return first <= offset && offset < last;
         }
     }
@@ -61,7 +61,7 @@ final class LockingSource implements MessageSource {
 
     private Poll assign(long partitionId, Found found) {
         List<HeldMessage> all = found.messages();
-        List<HeldMessage> messages = all.size() > 1 && all.get(0).isRedelivered() ? all.subList(0, 1) : all;
+        List<HeldMessage> messages = all.size() > 1 && all.getFirst().isRedelivered() ? all.subList(0, 1) : all;
         all.subList(messages.size(), all.size()).forEach(HeldMessage::releaseMemory);
         return new Poll(Assignment.of(messages, ending -> end(partitionId, messages, ending)), found.recheck());
     }
@@ -83,7 +83,7 @@ final class LockingSource implements MessageSource {
             // they are claimed anew
             messages.forEach(HeldMessage::releaseMemory);
             repeatedAlone.put(partitionId,
-                new Offsets(messages.get(0).message().offset(), messages.get(messages.size() - 1).message().offset()));
+                new Offsets(messages.getFirst().message().offset(), messages.getLast().message().offset()));
         }
         queue.release(partitionId, ending.recheck());
     }

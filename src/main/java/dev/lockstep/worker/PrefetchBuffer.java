@@ -63,7 +63,7 @@ final class PrefetchBuffer {
     /** Adds the messages of a new lease that a slot has taken already. */
     synchronized void addRunning(List<HeldMessage> leased) {
         for (HeldMessage held : leased) {
-            leases.computeIfAbsent(held.token(), any -> new Leased(renewals.begin(Objects.requireNonNull(held.lease())), new TreeMap<>()))
+            leases.computeIfAbsent(held.token(), _ -> new Leased(renewals.begin(Objects.requireNonNull(held.lease())), new TreeMap<>()))
                 .messages().put(held.message().offset(), held);
         }
     }

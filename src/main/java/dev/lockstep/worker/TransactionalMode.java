@@ -265,6 +265,6 @@ public class TransactionalMode {
     }
 
     private static Ending afterSettling(HandlerCall call) {
-        return new Assignment.Done(call.allHeld().get(call.allHeld().size() - 1).more() ? Recheck.NOW : Recheck.ON_EVENT);
+        return new Assignment.Done(call.allHeld().getLast().more() ? Recheck.NOW : Recheck.ON_EVENT);
     }
 }

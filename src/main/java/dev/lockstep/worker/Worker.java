@@ -265,7 +265,7 @@ final class Worker implements RunningHandler {
 
     @Override
     public HandlerCall call(List<HeldMessage> messages, CallState state, @Nullable BooleanSupplier hasTransaction) {
-        HeldMessage first = messages.get(0);
+        HeldMessage first = messages.getFirst();
         if (hotPartition.note(first.message().partition(), first.waiting(), plan.concurrency(), System.nanoTime())) {
             hotPartitionAdvice()
                 .ifPresent(text -> LOG.log(System.Logger.Level.WARNING, "Handler {0}: {1}", plan.name(), LogText.of(text)));
@@ -283,7 +283,7 @@ final class Worker implements RunningHandler {
     HandlerActivity.Report report() {
         return activity.report(plan, started,
             overdue.advice().or(() -> overdue.adviceOnSlots(plan))
-                .or(() -> hotPartitionAdvice().filter(any -> !isIdle())).orElse(null));
+                .or(() -> hotPartitionAdvice().filter(_ -> !isIdle())).orElse(null));
     }
 
     private Optional<String> hotPartitionAdvice() {

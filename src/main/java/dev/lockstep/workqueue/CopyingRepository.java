@@ -54,7 +54,7 @@ public class CopyingRepository extends PipelineRepository {
     /** Sets the messages with a priority aside that {@link #READ} has found. What lies beyond them may have any priority, and waits. */
     static LockedCursor copying(LockedCursor read) {
         HandOutDecision.State state = read.state();
-        long before = read.marks().get(0);
+        long before = read.marks().getFirst();
         LongSummaryStatistics copied = state.items().stream().filter(Item::isFreshWithPriority).mapToLong(Item::offset).summaryStatistics();
         long scanned = copied.getCount() == MAX_COPIED ? copied.getMax()
             : state.end() <= before ? before : Math.min(state.end(), before + MAX_SCANNED);
@@ -69,6 +69,6 @@ public class CopyingRepository extends PipelineRepository {
     long countAhead(CursorKey cursor, LockedCursor read, long committed, long scanned) {
         long copied = read.state().items().stream().filter(item -> item.source() == Item.Source.PASSED).count();
         return committed >= scanned ? 0 : select(AHEAD, row -> row.getLong("ahead"), cursor.partitionId(), cursor.group(),
-            read.marks().get(Item.USUAL_PRIORITY), committed, scanned, copied).list().get(0);
+            read.marks().get(Item.USUAL_PRIORITY), committed, scanned, copied).list().getFirst();
     }
 }

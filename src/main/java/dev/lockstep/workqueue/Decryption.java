@@ -43,7 +43,7 @@ final class Decryption {
         long bytes = 0;
         while (next.size() < most && bytes < maxBytes
             && next.addAll(trial.take(1, maxBytes, item -> hasMemory.test(item, next.isEmpty())))) {
-            bytes += next.get(next.size() - 1).bytes();
+            bytes += next.getLast().bytes();
         }
         List<Long> untried = next.stream().filter(Item::isEncrypted).map(Item::offset).filter(offset -> !tried.contains(offset)).toList();
         tried.addAll(untried);

@@ -34,7 +34,7 @@ final class LogPages {
 
     /** Messages must be added in the order of their offsets. */
     void add(Item item) {
-        pages.computeIfAbsent(item.priority(), any -> new ArrayDeque<>()).add(item);
+        pages.computeIfAbsent(item.priority(), _ -> new ArrayDeque<>()).add(item);
     }
 
     /** Removes the first message of a page. */

@@ -158,11 +158,11 @@ final class Session implements AutoCloseable {
 
     /** The first column of a query. */
     List<String> texts(String sql, Object... values) {
-        return rows(sql, values).stream().map(row -> row.get(0)).toList();
+        return rows(sql, values).stream().map(row -> row.getFirst()).toList();
     }
 
     String text(String expression, Object... values) {
-        return texts("select " + expression, values).get(0);
+        return texts("select " + expression, values).getFirst();
     }
 
     long number(String expression, Object... values) {

@@ -109,7 +109,7 @@ public final class LockstepListeners implements SmartInitializingSingleton, Smar
     @Override
     @SuppressWarnings("FutureReturnValueIgnored") // Spring waits for the callback
     public void stop(Runnable whenStopped) {
-        closeAll().whenComplete((nothing, failure) -> whenStopped.run());
+        closeAll().whenComplete((_, failure) -> whenStopped.run());
     }
 
     /**

@@ -42,7 +42,7 @@ public final class EmbeddedLockstepAutoConfiguration {
     @Lazy
     @Fallback
     TestedLockstep lockstepUnderTest(LockstepConnectionDetails details, LockstepProperties properties, BeanFactory beans) {
-        TestedLockstep tested = TestedLockstep.at(details.url().get(0))
+        TestedLockstep tested = TestedLockstep.at(details.url().getFirst())
             .aroundResets(reset -> PausedListeners.during(beans, reset));
         return StringUtils.hasText(properties.token()) ? tested.withToken(properties.token()) : tested;
     }

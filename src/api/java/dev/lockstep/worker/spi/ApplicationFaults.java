@@ -40,7 +40,7 @@ public final class ApplicationFaults {
 
     /** Adds a fault. Does nothing and returns false if the owner has one of this kind and name. */
     public static synchronized boolean report(Object owner, Fault fault) {
-        List<Fault> own = FAULTS.computeIfAbsent(owner, any -> new ArrayList<>());
+        List<Fault> own = FAULTS.computeIfAbsent(owner, _ -> new ArrayList<>());
         return own.stream().noneMatch(one -> one.kind() == fault.kind() && one.name().equals(fault.name())) && own.add(fault);
     }
 

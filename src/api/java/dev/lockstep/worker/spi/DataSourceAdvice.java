@@ -100,7 +100,7 @@ public final class DataSourceAdvice {
         boolean usesLockstep = sources.values().removeIf(DataSourceAdvice::isLockstep);
         Map<String, List<String>> users = sources.keySet().stream().collect(Collectors.groupingBy(sources::get));
         users.forEach((source, all) -> report(owner, source, application(), all.size() <= MAX_USERS ? String.join(", ", all)
-            : all.get(0) + ", " + all.get(all.size() - 1) + " and " + (all.size() - 2) + " more"));
+            : all.getFirst() + ", " + all.getLast() + " and " + (all.size() - 2) + " more"));
         return usesLockstep;
     }
 

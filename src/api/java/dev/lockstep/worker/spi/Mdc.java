@@ -74,7 +74,7 @@ public final class Mdc {
         Map<String, String> entries = new HashMap<>();
         for (Library library : libraries) {
             if (invoke(library.copy()) instanceof Map<?, ?> own) {
-                own.forEach((key, value) -> entries.compute(String.valueOf(key), (same, other) -> Objects.toString(value, other)));
+                own.forEach((key, value) -> entries.compute(String.valueOf(key), (_, other) -> Objects.toString(value, other)));
             }
         }
         return entries;

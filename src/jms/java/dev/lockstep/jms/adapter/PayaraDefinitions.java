@@ -150,7 +150,7 @@ final class PayaraDefinitions {
     private void report(String application, String problem) {
         String message = problem + " each definition the resourceAdapter " + PayaraDefinition.ADAPTER + " and transactional=false. Its"
             + " sessions then still join transactions, unless it has the property joinsTransactions=false";
-        Object owner = faultOwners.computeIfAbsent(application, any -> new Object());
+        Object owner = faultOwners.computeIfAbsent(application, _ -> new Object());
         if (ApplicationFaults.report(owner, new Fault(Kind.CANNOT_START, application, null, message))) {
             Provider.LOG.log(Level.ERROR, message);
         }

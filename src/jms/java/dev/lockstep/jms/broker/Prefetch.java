@@ -152,11 +152,11 @@ public final class Prefetch {
 
     /** Stores the messages of a pop, and takes the one whose turn it is. */
     private Optional<Fetched> exchange(List<Fetched> popped, int most) {
-        if (!popped.isEmpty() && (popped.get(0).isOrdered() || !popped.get(0).mayWait())) {
+        if (!popped.isEmpty() && (popped.getFirst().isOrdered() || !popped.getFirst().mayWait())) {
             change(() -> isAllowed = false);
             // there are several only if the queue has just got a limit
             send(popped.subList(1, popped.size()));
-            return Optional.of(popped.get(0));
+            return Optional.of(popped.getFirst());
         }
         return locked(() -> {
             isAllowed |= !popped.isEmpty();

@@ -59,7 +59,7 @@ public final class AllowedClasses {
             return (Serializable) in.readObject();
         } catch (IOException | ClassNotFoundException e) {
             throw Failures.because(
-                new MessageFormatException(refused.isEmpty() ? "the ObjectMessage cannot be read: " + e : refused.get(0)), e);
+                new MessageFormatException(refused.isEmpty() ? "the ObjectMessage cannot be read: " + e : refused.getFirst()), e);
         }
     }
 

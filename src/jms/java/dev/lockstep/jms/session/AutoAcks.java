@@ -49,7 +49,8 @@ final class AutoAcks {
     /** Whether a crash would repeat so little that the session may handle another message. */
     synchronized boolean keepUp() {
         return unconfirmed.isEmpty()
-            || (unconfirmed.size() < PrefetchPolicy.MAX_MESSAGES && System.nanoTime() - unconfirmed.get(0).since() < MAX_UNCONFIRMED_NANOS);
+            || (unconfirmed.size() < PrefetchPolicy.MAX_MESSAGES
+                && System.nanoTime() - unconfirmed.getFirst().since() < MAX_UNCONFIRMED_NANOS);
     }
 
     private void send() {

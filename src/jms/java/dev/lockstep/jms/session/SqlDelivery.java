@@ -49,7 +49,7 @@ final class SqlDelivery implements JmsDelivery {
     private void acknowledgeIn(SqlTransaction transaction) throws JMSException {
         whenSettled.run();
         whenSettled = receipt.beginSqlAck(provider);
-        provider.run(any -> transaction.acknowledge(popped().receipt()));
+        provider.run(_ -> transaction.acknowledge(popped().receipt()));
         session.tieTo(transaction);
     }
 

@@ -56,7 +56,7 @@ final class PendingCall<C, R> {
     }
 
     void complete(Optional<R> value) {
-        value.ifPresent(any -> turn.end());
+        value.ifPresent(_ -> turn.end());
         result.complete(value);
     }
 

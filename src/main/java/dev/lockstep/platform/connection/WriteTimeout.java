@@ -17,8 +17,8 @@ final class WriteTimeout {
     static void confine(HttpServerExchange exchange) {
         if (exchange.getConnection() instanceof AbstractServerConnection connection) {
             Runnable stopClock = connection.getOriginalSinkConduit()::suspendWrites;
-            exchange.addResponseCommitListener(same -> stopClock.run());
-            exchange.addExchangeCompleteListener((same, next) -> {
+            exchange.addResponseCommitListener(_ -> stopClock.run());
+            exchange.addExchangeCompleteListener((_, next) -> {
                 stopClock.run();
                 next.proceed();
             });

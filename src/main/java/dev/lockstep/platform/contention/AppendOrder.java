@@ -35,7 +35,7 @@ final class AppendOrder {
     }
 
     boolean hasOlder(Place place) {
-        return older(place, any -> true).isPresent();
+        return older(place, _ -> true).isPresent();
     }
 
     /** Whether an older call waits for a row that a slow batch is using. A batch never waits for an application's lock. */

@@ -84,7 +84,7 @@ final class JoinedCalls {
     }
 
     private synchronized Optional<Duration> enterAtOnce(Call call) {
-        Optional<Duration> timeout = ageOfRivals(call).filter(any -> !poolHasRoom.test(running.size() + waiting.size() + 1))
+        Optional<Duration> timeout = ageOfRivals(call).filter(_ -> !poolHasRoom.test(running.size() + waiting.size() + 1))
             .map(age -> age.compareTo(PATIENCE) < 0 ? PATIENCE : LockWaitQueue.USUAL_TIMEOUT);
         if (timeout.isEmpty()) {
             start(call);
@@ -143,7 +143,7 @@ final class JoinedCalls {
         synchronized (this) {
             waiting.remove(call);
             if (running.remove(call)) {
-                call.rows.forEach(row -> runningByRow.computeIfPresent(row, (any, calls) -> calls == 1 ? null : calls - 1));
+                call.rows.forEach(row -> runningByRow.computeIfPresent(row, (_, calls) -> calls == 1 ? null : calls - 1));
                 for (Call next : List.copyOf(waiting)) {
                     if (ageOfRivals(next).isEmpty()) {
                         start(next);

@@ -47,7 +47,7 @@ final class Lines {
     }
 
     void add(Place place) {
-        place.footprint.rows().forEach(row -> lines.computeIfAbsent(row, any -> new Line(place.since)).places.add(place));
+        place.footprint.rows().forEach(row -> lines.computeIfAbsent(row, _ -> new Line(place.since)).places.add(place));
     }
 
     /** The place must have no permit. */

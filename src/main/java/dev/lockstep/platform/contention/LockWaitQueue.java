@@ -140,7 +140,7 @@ final class LockWaitQueue {
             if (moved.isEmpty()) {
                 break;
             }
-            moved.get(0).copy().completeOnTimeout(false, USUAL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).join();
+            moved.getFirst().copy().completeOnTimeout(false, USUAL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).join();
         }
         return place.footprint.partitions().isEmpty() || place.stage != Stage.QUEUED;
     }

@@ -73,7 +73,7 @@ final class AroundScript implements Callback {
             .flatMap(MigrationScript::locks)
             .forEach(lock -> tables.merge(schema.quotedName() + "." + lock.table(), lock.mode(), LockMode::orStronger));
         TableLocks.take(session, tables, patience);
-        role = session.texts("select current_setting('role')").get(0);
+        role = session.texts("select current_setting('role')").getFirst();
         SchemaOwner.actAs(session, schema);
     }
 

@@ -72,9 +72,9 @@ final class EarlierNodes {
 
     private void requireNone(List<String> sessions) {
         if (!sessions.isEmpty()) {
-            throw new IllegalStateException("Nodes of 1.7.0 or earlier may still work on the cell " + schema.name() + " (" + sessions.get(0)
-                + "), and would lose data beside this release. Stop all nodes, restart a connection pooler if you have one,"
-                + " and start one node. To avoid the downtime, finish an upgrade to 1.9.0 first (docs/upgrading.md)");
+            throw new IllegalStateException("Nodes of 1.7.0 or earlier may still work on the cell " + schema.name() + " ("
+                + sessions.getFirst() + "), and would lose data beside this release. Stop all nodes, restart a connection pooler"
+                + " if you have one, and start one node. To avoid the downtime, finish an upgrade to 1.9.0 first (docs/upgrading.md)");
         }
     }
 }

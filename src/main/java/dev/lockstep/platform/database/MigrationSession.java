@@ -82,7 +82,7 @@ final class MigrationSession {
 
     /** The first column of a query. */
     List<String> texts(String query, Object... values) {
-        return rows(query, values).stream().map(row -> row.get(0)).toList();
+        return rows(query, values).stream().map(row -> row.getFirst()).toList();
     }
 
     List<List<String>> rows(String query, Object... values) {

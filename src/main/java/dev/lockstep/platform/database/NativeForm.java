@@ -24,7 +24,7 @@ record NativeForm<T>(String query, Function<String, T> reader, boolean isWrite) 
 
     /** Wraps a constant query that runs only for its side effect. It may have any columns. */
     static NativeForm<String> ofEffect(String query) {
-        return EFFECTS.computeIfAbsent(query, any -> new NativeForm<>("select s::text from (" + query + ") s", text -> text, false));
+        return EFFECTS.computeIfAbsent(query, _ -> new NativeForm<>("select s::text from (" + query + ") s", text -> text, false));
     }
 
     /** Returns a query that runs these in their order. Each row has the index of its query, and that query's column. */

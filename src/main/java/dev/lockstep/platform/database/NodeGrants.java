@@ -96,7 +96,7 @@ final class NodeGrants {
 
     /** Fails if the session's user lacks one of the permissions. */
     void requireOwn() {
-        String role = session.texts("select current_user").get(0);
+        String role = session.texts("select current_user").getFirst();
         require(role, "As the schema's owner, run lockstep migrate --grant=" + role);
     }
 
@@ -116,6 +116,6 @@ final class NodeGrants {
 
     /** Quotes a name for the log, on one line. */
     static String shown(MigrationSession session, String role) {
-        return session.texts("select to_json(?::text)", role).get(0);
+        return session.texts("select to_json(?::text)", role).getFirst();
     }
 }

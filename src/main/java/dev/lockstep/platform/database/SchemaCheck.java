@@ -51,7 +51,7 @@ final class SchemaCheck {
     }
 
     private IllegalStateException unmigrated(String finding) {
-        String role = MigrationSession.call(database, session -> session.texts("select current_user").get(0));
+        String role = MigrationSession.call(database, session -> session.texts("select current_user").getFirst());
         return new IllegalStateException("The cell " + schema.name() + " " + finding + ", and LOCKSTEP_MIGRATE is false. As the schema's"
             + " owner, run lockstep migrate --grant=" + role + " (docs/install.md)");
     }

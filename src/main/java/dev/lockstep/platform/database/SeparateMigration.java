@@ -38,7 +38,7 @@ public final class SeparateMigration {
 
     /** Migrates, and gives the roles the rights of a node. The indexes come last, because nodes can start without them. */
     public void migrate(List<String> roles) {
-        perform(cells.get(0), session -> roles.forEach(role -> NodeGrants.requireRole(session, role)));
+        perform(cells.getFirst(), session -> roles.forEach(role -> NodeGrants.requireRole(session, role)));
         cells.forEach(cell -> migrateCell(cell, roles));
         for (Schema cell : cells) {
             int version = withDatabase(cell, flyway -> {

@@ -61,7 +61,7 @@ final class SequenceCheck {
     }
 
     private String sequenceOf(String table) {
-        return session.texts("select pg_get_serial_sequence(?, 'id')", table).get(0);
+        return session.texts("select pg_get_serial_sequence(?, 'id')", table).getFirst();
     }
 
     /** Reads the table first: a number that another node takes meanwhile is then in the sequence, too. */
@@ -78,6 +78,6 @@ final class SequenceCheck {
 
     private @Nullable String text(String query) {
         List<String> rows = session.texts(query);
-        return rows.isEmpty() ? null : rows.get(0);
+        return rows.isEmpty() ? null : rows.getFirst();
     }
 }

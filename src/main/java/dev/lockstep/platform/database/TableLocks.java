@@ -59,7 +59,7 @@ final class TableLocks {
         this.modes = tables;
         this.order = new ArrayList<>(tables.keySet());
         this.patienceMillis = patience.toMillis();
-        this.safeWaitMillis = Math.min(BRIEF_MILLIS, Long.parseLong(session.texts(DEADLOCK_MILLIS).get(0)) / 2);
+        this.safeWaitMillis = Math.min(BRIEF_MILLIS, Long.parseLong(session.texts(DEADLOCK_MILLIS).getFirst()) / 2);
     }
 
     /**
@@ -71,7 +71,7 @@ final class TableLocks {
         SequencedMap<String, LockMode> existing = new LinkedHashMap<>(tables);
         existing.keySet().removeIf(table -> !session.finds("select where to_regclass(?) is not null", table));
         if (!existing.isEmpty() && !session.finds(Citus.INSTALLED)) {
-            String limit = session.texts("show lock_timeout").get(0);
+            String limit = session.texts("show lock_timeout").getFirst();
             TableLocks locks = new TableLocks(session, existing, patience);
             locks.stopVacuums();
             locks.tryUntilLocked();
@@ -125,7 +125,7 @@ final class TableLocks {
         long start = System.nanoTime();
         session.execute("savepoint all_tables");
         for (String table : order) {
-            if (!(table.equals(order.get(0)) ? lockFirst(table, budgetMillis) : lockNext(table, budgetMillis - millisSince(start)))) {
+            if (!(table.equals(order.getFirst()) ? lockFirst(table, budgetMillis) : lockNext(table, budgetMillis - millisSince(start)))) {
                 session.execute("rollback to all_tables; release all_tables");
                 return Optional.of(table);
             }

@@ -42,7 +42,7 @@ final class TableUsers {
         session.execute("select pg_stat_clear_snapshot()");
         long now = System.nanoTime();
         return session.rows(USERS, table, mode.compatible()).stream().map(row -> {
-            long watchedMillis = Duration.ofNanos(now - firstSeenNanos.computeIfAbsent(row.get(0), any -> now)).toMillis();
+            long watchedMillis = Duration.ofNanos(now - firstSeenNanos.computeIfAbsent(row.get(0), _ -> now)).toMillis();
             return new User(row.get(2), Duration.ofMillis(Math.max(watchedMillis, Long.parseLong(row.get(1)))));
         }).sorted(Comparator.comparing(User::age).reversed()).toList();
     }

@@ -54,7 +54,7 @@ public final class ApplicationStart {
     /** For one round of questions. Asks once for each application, because WildFly's answer reads all its services. */
     public static Function<ApplicationStart, StartPhase> phases() {
         Map<Object, StartPhase> known = new HashMap<>();
-        return start -> known.computeIfAbsent(start.identity, any -> start.phase());
+        return start -> known.computeIfAbsent(start.identity, _ -> start.phase());
     }
 
     private StartPhase phase() {

@@ -33,7 +33,7 @@ public final class FaultLog {
         if (kinds.size() >= MAX_KINDS) {
             kinds.clear();
         }
-        kinds.computeIfAbsent(kind(code, thrown), any -> new FailureLog(log, what)).add(where, thrown);
+        kinds.computeIfAbsent(kind(code, thrown), _ -> new FailureLog(log, what)).add(where, thrown);
     }
 
     /** What was thrown, and through which of Lockstep's code. Messages do not count, because they contain names and numbers. */

@@ -21,7 +21,7 @@ public class CitusPoll implements Polled {
     public Runnable read(Pipeline pipeline) {
         Rows<String> stage = pipeline.query(Citus.STAGE, Citus::stageIn);
         return () -> {
-            citus.found(stage.list().get(0));
+            citus.found(stage.list().getFirst());
             if (citus.isDistributed()) {
                 functions.sendOnce();
             }

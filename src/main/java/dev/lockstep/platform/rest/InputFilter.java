@@ -114,7 +114,7 @@ public class InputFilter implements ContainerRequestFilter, ContainerResponseFil
     }
 
     private static Map<String, String> path(UriInfo uri) {
-        return uri.getPathParameters().entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, part -> part.getValue().get(0)));
+        return uri.getPathParameters().entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, part -> part.getValue().getFirst()));
     }
 
     private byte[] unusedBody(ContainerRequestContext request) {
@@ -149,7 +149,7 @@ public class InputFilter implements ContainerRequestFilter, ContainerResponseFil
         }
         List<String> sentences = call.warnings().sentences();
         if (!sentences.isEmpty()) {
-            response.getHeaders().putSingle(HEADER, NOT_IN_HEADERS.matcher(sentences.get(0)).replaceAll("?"));
+            response.getHeaders().putSingle(HEADER, NOT_IN_HEADERS.matcher(sentences.getFirst()).replaceAll("?"));
             call.route().log().add(Warnings.shown(request.getUriInfo().getPath(false)) + ": " + String.join(" | ", sentences), null);
         }
         if (hasRoom(request, response)) {

@@ -58,7 +58,7 @@ final class PostponedRequest implements AsyncListener {
         context.addListener(this);
         request.setAttribute(ATTRIBUTE, this);
         RunningRequests.add(1);
-        CompletableFuture<?> turn = call.awaitTurn().thenCompose(any -> DispatchGate.whenOpen(context));
+        CompletableFuture<?> turn = call.awaitTurn().thenCompose(_ -> DispatchGate.whenOpen(context));
         turn.thenRun(() -> context.dispatch(DISPATCH_PATH)).exceptionally(failure -> {
             abandon();
             FailureMapper.logFault(uri, failure);

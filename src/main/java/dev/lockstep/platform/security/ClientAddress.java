@@ -33,6 +33,6 @@ public final class ClientAddress {
         String[] entries = String.join(",", headers).split(",", -1);
         return hops == 0 || entries.length < hops ? Optional.empty()
             : Optional.of(entries[entries.length - hops].strip()).filter(entry -> entry.length() <= MAX_LENGTH).map(ADDRESS::matcher)
-                .filter(Matcher::matches).map(found -> Stream.of(1, 2, 3).map(found::group).filter(Objects::nonNull).toList().get(0));
+                .filter(Matcher::matches).map(found -> Stream.of(1, 2, 3).map(found::group).filter(Objects::nonNull).toList().getFirst());
     }
 }

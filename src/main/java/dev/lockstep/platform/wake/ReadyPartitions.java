@@ -29,11 +29,11 @@ public final class ReadyPartitions {
 
     /** Adds a partition for a group, or for all groups if that is null. */
     public void add(long queueId, String queue, @Nullable String group, long partitionId) {
-        List<Long> ids = partitions.computeIfAbsent(new Readers(queueId, queue, group), any -> new ArrayList<>());
+        List<Long> ids = partitions.computeIfAbsent(new Readers(queueId, queue, group), _ -> new ArrayList<>());
         if (named < MAX_NAMED) {
             named++;
             ids.add(partitionId);
-        } else if (ids.isEmpty() || ids.get(ids.size() - 1) != OTHERS) {
+        } else if (ids.isEmpty() || ids.getLast() != OTHERS) {
             ids.add(OTHERS);
         }
     }

@@ -64,7 +64,7 @@ public final class ListenerArguments {
         for (MethodParameter parameter : new AnnotatedMethod(method).getMethodParameters()) {
             Function<Message, @Nullable Object> header = HeaderParameter.readerOf(parameter, attributes, warnings);
             needsSingleMessage |= header != null;
-            resolvers.add(header != null ? (messages, context) -> header.apply(messages.get(0))
+            resolvers.add(header != null ? (messages, context) -> header.apply(messages.getFirst())
                 : resolverOf(GenericTypeResolver.resolveType(parameter.getGenericParameterType(), bean), mode,
                     () -> PayloadValidation.of(parameter, bean, attributes.beans(), warnings)));
         }
@@ -83,7 +83,7 @@ public final class ListenerArguments {
         }
         if (type == Message.class) {
             needsSingleMessage = true;
-            return (messages, context) -> messages.get(0);
+            return (messages, context) -> messages.getFirst();
         }
         if (MESSAGES.getType().equals(type)) {
             takeList(mode);
@@ -93,7 +93,7 @@ public final class ListenerArguments {
         if (isSpringMessage(type)) {
             needsSingleMessage = true;
             Function<Message, Object> wrapper = wrapperOf(type, validation);
-            return (messages, context) -> wrapper.apply(messages.get(0));
+            return (messages, context) -> wrapper.apply(messages.getFirst());
         }
         if (isList(type) && isSpringMessage(argumentOf(type))) {
             takeList(mode);
@@ -104,7 +104,7 @@ public final class ListenerArguments {
             () -> "a payload cannot be a " + type.getTypeName() + "; take a Message<T> or a List<Message<T>>");
         Assert.isNull(payloadType, "it may take one payload, @Header parameters, a Message and a Transaction, and nothing else");
         payloadType = type;
-        return (messages, context) -> elementType == null ? read(messages.get(0), type, validation)
+        return (messages, context) -> elementType == null ? read(messages.getFirst(), type, validation)
             : readBatch(messages, elementType, validation);
     }
 
@@ -164,8 +164,8 @@ public final class ListenerArguments {
     }
 
     private @Nullable Object readBatch(List<Message> messages, Type element, PayloadValidation validation) {
-        if (isWholeList(messages.get(0))) {
-            return read(messages.get(0), payloadType(), validation);
+        if (isWholeList(messages.getFirst())) {
+            return read(messages.getFirst(), payloadType(), validation);
         }
         List<@Nullable Object> batch = new ArrayList<>();
         messages.forEach(message -> batch.add(read(message, element, validation)));

@@ -96,7 +96,7 @@ record AtomicJmsListener(String name, Object listener, BooleanSupplier accepts, 
             outcomes.expectRollback(delivery);
             try (InterceptorScope scope = new InterceptorScope(); AdviceGuard guard = AdviceGuard.open()) {
                 scope.open(transactions.interceptors(), delivery.received().message());
-                outcomes.observer().around(any -> callListener()).transact(this);
+                outcomes.observer().around(_ -> callListener()).transact(this);
             } catch (JMSException | RuntimeException | Error e) {
                 pauseIf(judge(e) == Verdict.RELEASE_AND_REPORT);
                 throw e;

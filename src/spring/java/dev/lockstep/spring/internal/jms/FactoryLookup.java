@@ -36,7 +36,7 @@ record FactoryLookup(ConfigurableListableBeanFactory beans) {
             return find(target.get(), bean);
         }
         boolean isSprings = wrapper.getClass().getName().startsWith("org.springframework.");
-        return bean.filter(name -> hasReceivedOurs(name, isSprings, new HashSet<>())).flatMap(any -> RemoteFactories.probe(wrapper));
+        return bean.filter(name -> hasReceivedOurs(name, isSprings, new HashSet<>())).flatMap(_ -> RemoteFactories.probe(wrapper));
     }
 
     @SuppressWarnings("ReferenceEquality") // two beans may be equal

@@ -22,7 +22,7 @@ public final class JmsEndpointRegistry extends JmsListenerEndpointRegistry {
         String name = method.map(JmsMethod::name).orElseGet(endpoint::getId);
         MessageListenerContainer created = factory.createListenerContainer(endpoint);
         Optional<JmsContainers.Adopted> adopted = containers.adopt(name, created, containers.lookup().nameOf(factory));
-        super.createListenerContainer(endpoint, any -> created);
+        super.createListenerContainer(endpoint, _ -> created);
         adopted.ifPresent(one -> one.join(method));
         return created;
     }

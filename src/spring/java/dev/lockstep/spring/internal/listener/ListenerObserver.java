@@ -92,7 +92,7 @@ public final class ListenerObserver implements ConsumerObserver {
         }
         Call call = new Call(Observations.process(observations.get(), group, messages));
         LAST_CALL.set(call);
-        fillMdc(messages.get(0).message());
+        fillMdc(messages.getFirst().message());
         try {
             T result = handler.call();
             if (result instanceof HandlerResult chosen) {
@@ -138,7 +138,7 @@ public final class ListenerObserver implements ConsumerObserver {
 
     @Override
     public void onSlowCall(List<ReceivedMessage> messages, Duration age, Throwable stack) {
-        Message message = messages.get(0).message();
+        Message message = messages.getFirst().message();
         LOG.warn(oneLine("The listener " + listener + " has been running for " + age.toSeconds() + " s with message " + message.id()
             + " (transactionId " + message.transactionId() + ") of the queue " + message.queue()), stack);
     }
@@ -146,8 +146,8 @@ public final class ListenerObserver implements ConsumerObserver {
     /** The client's own log may be gone by now: the JVM resets {@code java.util.logging} when its shutdown begins. */
     @Override
     public void onInterrupt(List<ReceivedMessage> messages) {
-        LOG.warn(oneLine("The shutdown has interrupted the listener " + listener + " with message " + messages.get(0).message().id()
-            + " of the queue " + messages.get(0).message().queue() + ", which is redelivered"));
+        LOG.warn(oneLine("The shutdown has interrupted the listener " + listener + " with message " + messages.getFirst().message().id()
+            + " of the queue " + messages.getFirst().message().queue() + ", which is redelivered"));
     }
 
     private static String oneLine(String text) {

@@ -40,7 +40,7 @@ public final class Observations {
     /** Its carrier receives the fields of the trace context. */
     static final class Sending extends SenderContext<Map<String, String>> {
         Sending(Map<String, String> carrier) {
-            super((same, name, value) -> carrier.put(name, value), Kind.PRODUCER);
+            super((_, name, value) -> carrier.put(name, value), Kind.PRODUCER);
             setCarrier(carrier);
         }
     }
@@ -92,7 +92,7 @@ public final class Observations {
         if (registry.isNoop()) {
             return Observation.NOOP;
         }
-        Message first = messages.get(0).message();
+        Message first = messages.getFirst().message();
         Observation observation = create("messaging.process.duration", "process", first.queue(), new Processing(first), registry)
             .lowCardinalityKeyValue(GROUP, group.isEmpty() ? NONE : group);
         if (messages.size() > 1) {

@@ -39,7 +39,7 @@ record OpenTelemetrySpans(Tracer tracer) implements ObservationHandler<Observati
     /** Of the current span, or null. */
     static @Nullable String traceparent() {
         Map<String, String> fields = new HashMap<>();
-        W3CTraceContextPropagator.getInstance().inject(Context.current(), fields, (same, name, value) -> fields.put(name, value));
+        W3CTraceContextPropagator.getInstance().inject(Context.current(), fields, (_, name, value) -> fields.put(name, value));
         return fields.get(Observations.TRACEPARENT);
     }
 

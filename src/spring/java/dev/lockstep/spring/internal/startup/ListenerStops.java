@@ -71,6 +71,6 @@ public final class ListenerStops implements SmartLifecycle {
     @Override
     public void stop() {
         stops.values().forEach(stop -> stop.thread().interrupt());
-        endOf(any -> true).completeOnTimeout(null, GIVING_UP_SECONDS, TimeUnit.SECONDS).join();
+        endOf(_ -> true).completeOnTimeout(null, GIVING_UP_SECONDS, TimeUnit.SECONDS).join();
     }
 }
