@@ -24,6 +24,7 @@ let asked = null
  * @param action.about what the call must not bring back if it has been deleted, in words; the server says so with 404
  * @param action.exists asks the server for that thing, if the call itself would create it
  * @param action.aboutRequest a remark below its curl command
+ * @param action.explain words for an error of the server, if it has better ones
  * @param action.told the server's answer in words; throws if that is a refusal
  */
 export function ask(action) {
@@ -74,8 +75,8 @@ function keyOf({ keys }, request) {
 /** A question may be dismissed while its call runs. */
 const isShown = question => asked === question && dialog.open
 
-const explained = (e, { about }) => e.status === 0 ? 'The server did not respond, so the outcome is unknown. Check the current state on this page.'
-  : about && e.code === 'not_found' ? `Nothing changed: ${about} is gone. It has been deleted meanwhile.` : e.message
+const explained = (e, { about, explain }) => e.status === 0 ? 'The server did not respond, so the outcome is unknown. Check the current state on this page.'
+  : about && e.code === 'not_found' ? `Nothing changed: ${about} is gone. It has been deleted meanwhile.` : explain?.(e) ?? e.message
 
 async function send(event) {
   event.preventDefault()

@@ -8,7 +8,7 @@ const LIMIT = 50
 /** What a request does, in words. The first that fits counts. */
 const WORDS = [
   [/^PUT .*?\/api\/v1\/kv\//, 'Saved the key'], [/^DELETE .*?\/api\/v1\/kv\//, 'Deleted the key'],
-  [/^DELETE .*?\/api\/v1\/timers\//, 'Cancelled the timer'], [/\/api\/v1\/timers\//, 'Moved a timer'],
+  [/^DELETE .*?\/api\/v1\/timers\//, 'Cancelled the timer'], [/\/api\/v1\/timers\//, 'Moved or fired a timer'],
   [/^DELETE .*\/resources\/queues\/[^/]*\/jobs\//, 'Cancelled a job'], [/\/queues\/[^/]*\/cancel-jobs$/, 'Cancelled jobs by a filter'],
   [/^DELETE .*\/resources\/queues\/[^/]*\/delayed\//, 'Cancelled a delayed job'], [/\/delayed\/[^/]*\/run$/, 'Ran a delayed job'],
   [/^DELETE .*\/resources\/queues\/[^/]*\/messages(\?|$)/, 'Purged the queue'],

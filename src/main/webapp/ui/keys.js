@@ -34,12 +34,13 @@ function edit(namespace, row) {
   // the server wants an expiry in any case
   const kept = row?.expiresAt && { keepExpiry: true, ttlSeconds: Math.max(1, Math.round((new Date(row.expiresAt) - now()) / 1000)) }
   const expiryOf = ({ expires, ttl }) => expires === 'keep' ? kept : expires === 'ttl' ? { ttlSeconds: Number(ttl) } : { forever: true }
+  const asBefore = kept && ['keep', `as before, ${relative(row.expiresAt)}`]
   ask({
-    title: row ? html`Change ${named(row.key)}` : 'Create a key', button: 'Save',
+    title: row ? html`Change ${named(row.key)} in ${namespace}` : 'Create a key', button: 'Save',
     text: row ? 'This applies only if nobody has changed the key since you opened it.' : 'This applies only if the key does not exist yet.',
     fields: [...row ? [] : [{ name: 'namespace', label: 'Namespace', value: namespace, required: true }, { name: 'key', label: 'Key', required: true }],
       { name: 'value', label: 'Value, as JSON', rows: 8, value: stored.value },
-      { name: 'expires', label: 'Expires', value: kept ? 'keep' : 'never', options: [...kept ? [['keep', `as before, ${relative(row.expiresAt)}`]] : [], ...EXPIRIES] },
+      { name: 'expires', label: 'Expires', value: kept ? 'keep' : 'never', options: [...kept ? [asBefore] : [], ...EXPIRIES] },
       { name: 'ttl', label: 'Time to live, in seconds', type: 'number', min: 1, required: true, when: ({ expires }) => expires === 'ttl' }],
     request: values => ['PUT', address(values.namespace ?? namespace, row?.key ?? values.key),
       { value: stored.read(values.value), expect, ...expiryOf(values) }, AUDITED],
@@ -47,16 +48,18 @@ function edit(namespace, row) {
       if (result.applied) return 'Saved.'
       if (result.reason !== 'version') throw new Error(`Not saved: ${REFUSALS[result.reason] ?? result.reason}.`)
       expect = result.version
+      // the other change may have set another expiry
+      if (asBefore) asBefore[1] = 'as it is stored now'
       throw new Error(`Not saved: ${REFUSALS.version} to ${textOf(result, 'value')}. Save again to replace that.`)
     },
     then: (_, values) => { if (!row) location.hash = to(['keys', values.namespace], { key: values.key }) }
   })
 }
 const remove = (namespace, row) => ask({
-  title: html`Delete ${named(row.key)}?`, danger: true, button: 'Delete the key', text: 'One key is deleted, if nobody has changed it since you opened it. This cannot be undone.',
+  title: html`Delete ${named(row.key)} in ${namespace}?`, danger: true, button: 'Delete the key', text: 'One key is deleted, if nobody has changed it since you opened it. This cannot be undone.',
   request: () => ['DELETE', address(namespace, row.key), { expect: row.version }, AUDITED],
   told: result => {
-    if (!result.applied) throw new Error(`Not deleted: ${REFUSALS[result.reason] ?? result.reason}.`)
+    if (!result.applied) throw new Error(`Not deleted: ${REFUSALS[result.reason] ?? result.reason}. Close this dialog to see the key as it is now.`)
     return 'Deleted.'
   }
 })

@@ -40,7 +40,7 @@ export function seek(queue, consumerGroup, partition) {
   const address = `api/v1/consumer-groups/${encode(consumerGroup)}/queues/${encode(queue)}${ofPartition}/seek`
   ask({
     title: html`Change the position of ${group(consumerGroup)}${partition === undefined ? ' on all partitions' : nothing}?`,
-    text: 'The group continues at another message. Other groups are not affected. Leases end, and retry counts are reset.',
+    text: `The group continues at another message of ${queue}. Other groups are not affected. Leases end, and retry counts are reset.`,
     button: (_, counted) => skips(counted) ? `Skip ${count(counted.skipped, 'message')}` : 'Change position',
     danger: (_, counted) => skips(counted),
     fields: [{ name: 'where', label: 'Continue at', options: PLACES },

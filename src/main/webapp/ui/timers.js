@@ -3,6 +3,7 @@ import { ask } from './actions.js'
 import { AUDITED, encode, now, path } from './api.js'
 import { Counts } from './bundles.js'
 import { bars } from './chart.js'
+import { durationText } from './durations.js'
 import { capped, moment, number, relative } from './format.js'
 import { filter, to } from './route.js'
 import { cell, empty, heading, html, icon, mark, named, nothing, repeat, when } from './ui.js'
@@ -24,13 +25,18 @@ export async function load({ get, query }, before) {
 const address = one => `api/v1/timers/${encode(one.queue)}/${encode(one.timerKey)}`
 const told = answer => answer.status === 'absent' ? 'It has fired already, or somebody cancelled it.' : `It fires ${relative(answer.deliverAt)}.`
 
+function beyondHorizon({ message }) {
+  const millis = /^delayMs is more than (\d+) ahead/.exec(message)?.[1]
+  return millis && `Choose an earlier time. A timer can be set at most ${durationText(millis / 1000)} ahead.`
+}
+
 const fire = one => ask({
   title: html`Fire the timer ${named(one.timerKey)} now?`, button: 'Fire now', text: html`Its message goes to ${named(one.queue)} at once, instead of ${relative(one.deliverAt)}.${one.after ? html` If a member of ${one.after.bundle} is still open, the outcome is <code>timeout</code>.` : nothing}`,
   request: () => ['POST', address(one), { delayMs: 0 }], told: answer => answer.status === 'absent' ? told(answer) : 'Fired.'
 })
 const move = one => ask({
   title: html`Move the timer ${named(one.timerKey)}?`, button: 'Move', text: html`It would fire ${one.after ? 'at the latest ' : ''}${relative(one.deliverAt)}, at ${moment(one.deliverAt)}. One timer changes.`,
-  fields: [{ name: 'at', label: 'New time', type: 'datetime-local', required: true }], told,
+  fields: [{ name: 'at', label: 'New time', type: 'datetime-local', required: true }], told, explain: beyondHorizon,
   request: ({ at }) => {
     if (!at) throw new Error('Choose a time.')
     return ['POST', address(one), { delayMs: Math.max(0, Math.round(new Date(at) - now())) }]
@@ -44,7 +50,7 @@ const cancel = one => ask({
 
 const table = (timers, counts, me, anyWaits = timers.some(one => one.after)) => html`<table class="rows"><thead><tr><th scope="col">Timer</th><th scope="col">Queue</th>${anyWaits ? html`<th scope="col">Waits for</th>` : nothing}<th scope="col" class="n">Fires</th><th scope="col" class="n">At</th><th scope="col"><span class="hidden">Actions</span></th></tr></thead>
   <tbody>${repeat(timers, one => JSON.stringify([one.queue, one.timerKey]), one => html`<tr data-row><th scope="row"><span class="code">${named(one.timerKey)}</span>${one.lastError ? html`<small class="problem">${mark('failed')}${one.lastError}, ${number(one.attempts)} attempts</small>` : nothing}</th>
-    <td data-label="Queue"><a href=${to(['queues', one.queue])}>${named(one.queue)}</a><small>${named(one.partition)}</small></td>
+    <td class="place" data-label="Queue"><a href=${to(['queues', one.queue])}>${named(one.queue)}</a><small>${named(one.partition)}</small></td>
     ${one.after ? cell('Waits for', counts.view(one.after), 'bundle') : anyWaits ? html`<td class="bundle none"></td>` : nothing}
     ${cell('Fires', html`${when(one.deliverAt)}${one.after ? html`<small>at the latest</small>` : nothing}`)}${cell('At', moment(one.deliverAt))}
     <td class="do">${me.mayOperate ? html`<button class="plain" @click=${() => fire(one)}>Fire now…</button><button class="plain" @click=${() => move(one)}>Move…</button><button class="plain" @click=${() => cancel(one)}>Cancel…</button>` : nothing}</td></tr>`)}</tbody></table>`

@@ -94,6 +94,7 @@ interface KeysAndTimers {
         browser.fill("field-value", "\"secret\"");
         browser.press("Save");
         browser.awaitText("dialog[open] .remark", "somebody changed it meanwhile to 2");
+        browser.awaitText("#field-expires", "as it is stored now");
         browser.look("key-changed-meanwhile");
         browser.press("Save");
         browser.awaitText("aside", "secret");
@@ -130,6 +131,19 @@ interface KeysAndTimers {
         browser().press("Delete the key");
         browser().awaitText("dialog[open] .remark", "Not deleted: somebody changed it meanwhile");
         assertEquals(2, read(path).get("value").asInt());
+    }
+
+    @Test
+    default void saysHowFarATimerCanBeMoved() {
+        String queue = Broker.unique("far");
+        schedule(queue, List.of("k".repeat(92)));
+        browser().wide("light");
+        browser().open("#/timers?queue=" + queue);
+        browser().press("Move…");
+        browser().fill("field-at", "2999-01-01T00:00");
+        browser().press("Move");
+        browser().awaitText("dialog[open] .remark", "A timer can be set at most 90 days ahead.");
+        browser().picture("timer-too-far");
     }
 
     @Test
