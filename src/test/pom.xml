@@ -134,7 +134,7 @@
       <exclusions><exclusion><groupId>jakarta.xml.bind</groupId><artifactId>*</artifactId></exclusion><exclusion><groupId>org.slf4j</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>
-      <groupId>org.messaginghub</groupId><artifactId>pooled-jms</artifactId><version>3.1.9</version><scope>test</scope>
+      <groupId>org.messaginghub</groupId><artifactId>pooled-jms</artifactId><version>3.2.6</version><scope>test</scope>
       <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
   </dependencies>

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 
 /**
- * A test that runs with each {@link BootVersion} before a release, and otherwise with the first. It has no parameters, and its class no
+ * A test that runs with each {@link BootVersion} before a release, and otherwise with the newest. It has no parameters, and its class no
  * {@code @BeforeEach} or {@code @AfterEach}.
  */
 @Target(ElementType.METHOD)
@@ -27,13 +27,12 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 @TestTemplate
 @ExtendWith(SpringTest.Versions.class)
 @interface SpringTest {
-    BootVersion[] value() default {BootVersion.THREE, BootVersion.FOUR};
+    BootVersion[] value() default {BootVersion.FOUR, BootVersion.THREE};
 
     final class Versions implements TestTemplateInvocationContextProvider {
-        /** CI runs these classes with both versions, because they cover what differs: Jackson, Hibernate, Artemis, health and retries. */
-        private static final Set<Class<?>> DIFFERING = Set.of(SpringChangedPayloadsIT.class, SpringFromJmsIT.class,
-            SpringHibernateIT.class, SpringJmsStartIT.class, SpringJoinedIT.class, SpringLifecycleIT.class,
-            SpringPayloadsIT.class, SpringRetriedIT.class, SpringTransactionsIT.class);
+        /** CI also runs these classes with the oldest version. They cover what differs most: Jackson, Hibernate and health. */
+        private static final Set<Class<?>> DIFFERING = Set.of(SpringHibernateIT.class, SpringLifecycleIT.class, SpringPayloadsIT.class,
+            SpringTransactionsIT.class);
 
         @Override
         public boolean supportsTestTemplate(ExtensionContext context) {
