@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.TestDatabase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A page says so if a list is not complete, and only then. */
@@ -23,6 +24,7 @@ interface CutLists {
     }
 
     @Test
+    @Tag("release")
     default void saysThatAPartitionAndItsMessageHaveMoreGroups() {
         Broker broker = Broker.ofTestServer();
         String queue = Broker.unique("read-by-many");

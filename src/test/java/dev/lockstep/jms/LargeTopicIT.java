@@ -18,9 +18,11 @@ import org.awaitility.Awaitility;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node of 512 MB with six beans in their default settings on one topic. */
+@Tag("release")
 class LargeTopicIT {
     private static final int LENGTH = 20_000_000;
     private static final String PROPERTY = """

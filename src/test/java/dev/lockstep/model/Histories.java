@@ -28,7 +28,8 @@ final class Histories {
     private static final Long SEED = Long.getLong("model.seed");
     static final int STEPS = Integer.getInteger("model.steps", LONG ? 200 : 80);
     private static final boolean SHRINKS = Boolean.getBoolean("model.shrink");
-    private static final int SEEDS_OF_POPS = Tier.isQuick() ? 12 : 24;
+    private static final int SEEDS_OF_POPS = Tier.repeats() ? 24 : 12;
+    private static final int SEEDS_OF_OTHERS = Tier.repeats() ? 6 : 4;
     static final int AT_ONCE = 6;
 
     private Histories() {}
@@ -49,7 +50,7 @@ final class Histories {
 
     private static List<String> failures(Consumers consumers, boolean withFunctions, boolean withRights)
             throws InterruptedException, ExecutionException {
-        int usual = consumers == Consumers.POPS && !withRights ? SEEDS_OF_POPS : 6;
+        int usual = consumers == Consumers.POPS && !withRights ? SEEDS_OF_POPS : SEEDS_OF_OTHERS;
         Function<String, Wire> wire = queue -> Wire.toTestServer(queue, withRights);
         List<Callable<Optional<String>>> runs = seeds(usual)
             .<Callable<Optional<String>>>mapToObj(seed -> () -> failure(seed, STEPS, consumers, wire)).toList();

@@ -21,12 +21,14 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * After an upgrade of a large database, a node serves while it builds the index of priorities. Until then its pops copy the jobs that they
  * overtake. The histories of the model see the end of the build after a third of their steps.
  */
+@Tag("release")
 class MissingIndexIT {
     private static final String OF_QUEUE =
         " where partition_id in (select p.id from lockstep.partition p join lockstep.queue q on q.id = p.queue_id where q.name = ?)";

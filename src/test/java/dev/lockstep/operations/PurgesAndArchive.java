@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.testing.Broker;
 import dev.lockstep.testing.Http;
+import dev.lockstep.testing.Tier;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -64,7 +65,7 @@ interface PurgesAndArchive extends OperatedServer {
             }
         }, task -> new Thread(task).start())).toList();
         try {
-            for (int round = 0; round < 100; round++) {
+            for (int round = 0; round < (Tier.repeats() ? 100 : 15); round++) {
                 String prefix = round + "-";
                 acks.drainPermits();
                 broker().push(IntStream.range(0, 40).mapToObj(i -> Broker.item(queue, prefix + i % 20, null, i)).toList());

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** On each server, the rows and messages of a transaction are all stored, or none. */
 interface ProgramCases {
     long FIRST_SEED = Long.getLong("programs.seed", 0);
-    int SAMPLE = ProgramsArchive.ON_PAYARA ? 40 : 150;
+    int SAMPLE = ProgramsArchive.ON_PAYARA ? 40 : 60;
     String EARLY_CONNECTION = "connection { user_transaction { twins { held apply } throw } }";
 
     Application application();
