@@ -40,8 +40,8 @@ public record ListenerTransactions(ConfigurableListableBeanFactory beans) {
     }
 
     /** Throws an {@link IllegalArgumentException} if the listener's work would not commit with its ack. */
-    public @SuppressWarnings("ReferenceEquality") // a plain @Transactional equals UNDECLARED
-    SpringTransactor transactor(String name, TransactionAttribute asked, Supplier<SqlPushes> sql) {
+    @SuppressWarnings("ReferenceEquality") // a plain @Transactional equals UNDECLARED
+    public SpringTransactor transactor(String name, TransactionAttribute asked, Supplier<SqlPushes> sql) {
         Assert.isTrue(JOINING.contains(asked.getPropagationBehavior()),
             "its @Transactional must join the transaction of the ack. Remove its propagation");
         Assert.isTrue(!asked.isReadOnly(), "its transaction cannot be read-only, because the ack writes");
@@ -60,8 +60,8 @@ public record ListenerTransactions(ConfigurableListableBeanFactory beans) {
      *
      * @param owner the name of the listener's bean, or of its container if it is no bean
      */
-    public @SuppressWarnings("ReferenceEquality") // a plain @Transactional equals UNDECLARED
-    void requireIsolationKept(TransactionAttribute asked, Object listener, String owner, Supplier<SqlPushes> sql) {
+    @SuppressWarnings("ReferenceEquality") // a plain @Transactional equals UNDECLARED
+    public void requireIsolationKept(TransactionAttribute asked, Object listener, String owner, Supplier<SqlPushes> sql) {
         if (asked == UNDECLARED) {
             new TemplateIsolation(beans, () -> sql.get().database()).requireKept(listener, owner);
         }
