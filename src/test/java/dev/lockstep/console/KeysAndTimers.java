@@ -144,6 +144,8 @@ interface KeysAndTimers {
         browser().press("Move");
         browser().awaitText("dialog[open] .remark", "A timer can be set at most 90 days ahead.");
         browser().picture("timer-too-far");
+        List<String> complaints = browser().complaints();
+        assertTrue(complaints.size() == 1 && complaints.getFirst().contains("403"), complaints::toString);
     }
 
     @Test
