@@ -16,6 +16,7 @@ import org.junit.platform.suite.api.Suite;
     "dev.lockstep.client.LostLeaseIT",
     "dev.lockstep.consumer.ConsumerTimeoutsIT",
     "dev.lockstep.http.MisbehavingClientsIT",
+    "dev.lockstep.jms.RunsIT",
     "dev.lockstep.platform.contention.HeldRowsIT",
     "dev.lockstep.platform.contention.HeldRowsOfJavaCallersIT",
     "dev.lockstep.pop.SlowClaimsIT",
