@@ -294,14 +294,14 @@
         <failsafe.printSummary>true</failsafe.printSummary>
       </properties>
     </profile>
-    <!-- `mvn verify -Prelease`: the integration tests that CI leaves out, and those that prepare a server for them -->
+    <!-- `mvn verify -Prelease`: the integration tests that CI leaves out -->
     <profile>
       <id>release</id>
       <properties>
         <test.tier>full</test.tier>
         <test.includes>**/*IT.java</test.includes>
         <test.includes.more>**/*BeforeRelease.java</test.includes.more>
-        <test.tags>release,prepares-release</test.tags>
+        <test.tags>release</test.tags>
         <test.excluded/>
         <test.repeats>true</test.repeats>
         <test.deadlines.phase>integration-test</test.deadlines.phase>

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
@@ -50,6 +51,7 @@ interface AfterAnOutage {
     }
 
     @Test
+    @Tag("release")
     default void saysWhenTheTimersOfAnHourAreNotAllCounted() {
         TestDatabase database = TestDatabase.ofTestServer();
         database.execute("""
@@ -111,6 +113,7 @@ interface AfterAnOutage {
     }
 
     @Test
+    @Tag("release")
     default void saysThatTheReasonsAreASample() {
         TestQueue queue = failedWith("no such customer");
         TestDatabase.ofTestServer().execute("""

@@ -2,6 +2,7 @@ package dev.lockstep.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.lockstep.testing.Tier;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -222,10 +223,12 @@ public final class Browser implements AutoCloseable {
         }
     }
 
-    /** Checks the page in both themes and on a phone, and saves its pictures. */
+    /** Checks the page on a phone, and saves its pictures in both themes. CI leaves the audit of accessibility to a few pages. */
     void look(String name) {
         picture(name + "-light");
-        assertEquals(List.of(), accessibilityFaults(), name);
+        if (Tier.repeats()) {
+            assertEquals(List.of(), accessibilityFaults(), name);
+        }
         wide("dark");
         picture(name + "-dark");
         phone("dark");

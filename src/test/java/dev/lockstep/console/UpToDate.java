@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,6 +76,7 @@ interface UpToDate {
     }
 
     @Test
+    @Tag("release")
     default void saysThatAListOfQueuesIsCut() {
         Browser browser = browser();
         Http http = Http.ofTestServer();
@@ -145,6 +147,7 @@ interface UpToDate {
     }
 
     @Test
+    @Tag("release")
     default void opensTheJobsOfACancellationOnAPhoneAndAuditsTheirNumber() {
         Browser browser = browser();
         TestQueue queue = new TestQueue();

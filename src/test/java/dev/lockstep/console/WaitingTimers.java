@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Timers that wait for a bundle, on the page of timers. */
@@ -87,6 +88,7 @@ interface WaitingTimers {
     }
 
     @Test
+    @Tag("release")
     default void countsFewBundlesOfALongListAndOutlivesTheirFailure() {
         TestQueue rows = new TestQueue();
         TestQueue reports = new TestQueue();

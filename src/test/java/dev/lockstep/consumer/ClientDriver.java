@@ -41,6 +41,14 @@ final class ClientDriver implements RemoteDriver, AutoCloseable {
         return all;
     }
 
+    /** Variants that differ little from another one run on one kind of queue. */
+    @Override
+    public boolean isRepetition(Variant variant) {
+        boolean isOrdered = variant.has(Trait.ORDERED);
+        return variant.has(Trait.TRANSACTIONAL) && !variant.has(Trait.TIMEOUT)
+            && (variant.has(Trait.LISTS) ? variant.has(Trait.PREFETCH) != isOrdered : !variant.has(Trait.PREFETCH) && !isOrdered);
+    }
+
     @Override
     public AutoCloseable start(Variant variant, Settings settings) {
         return start(variant, settings, client);

@@ -29,10 +29,12 @@ final class HandlerDriver extends DeployedDriver {
         return all;
     }
 
-    /** Lists run with JPA on an ordered queue, and with JDBC on a work queue. */
+    /** Lists run with JPA on an ordered queue, and with JDBC on a work queue. JPA and maxInFlight need only one kind of queue. */
     @Override
     public boolean isRepetition(Variant variant) {
-        return variant.has(Trait.LISTS) && !variant.has(Trait.TIMEOUT) && variant.has(Trait.JPA) != variant.has(Trait.ORDERED);
+        boolean isOrdered = variant.has(Trait.ORDERED);
+        return variant.has(Trait.LISTS) && !variant.has(Trait.TIMEOUT) && variant.has(Trait.JPA) != isOrdered
+            || variant.has(isOrdered ? Trait.MAX_IN_FLIGHT : Trait.JPA);
     }
 
     @Override

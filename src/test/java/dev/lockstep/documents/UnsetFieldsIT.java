@@ -39,6 +39,7 @@ import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -131,6 +132,7 @@ class UnsetFieldsIT {
     }
 
     @Test
+    @Tag("release")
     void overHttp() {
         ApiDocument document = ApiDocument.of(http);
         Set<String> destructive = Routes.all().stream().filter(route -> route.method().isAnnotationPresent(Destructive.class))

@@ -141,7 +141,7 @@ interface LeavingArtemis {
 
     /** Also runs without the tests before it, and then makes the switch that all later tests need. */
     @Test
-    @Tag("prepares-release")
+    @Tag("release")
     @Order(5)
     default void anApplicationHasTheSameEffectsAfterTheSwitch() throws URISyntaxException {
         BrokerComparison comparison = new BrokerComparison(wildFly().applications(), server().database());

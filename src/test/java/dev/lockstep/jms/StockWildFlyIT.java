@@ -114,6 +114,7 @@ class StockWildFlyIT implements LeavingArtemis {
 
     /** The measure for the same comparison in {@code DistributionIT}. */
     @Test
+    @Tag("release")
     void runsWebApplicationsOnItsOwnListener() throws IOException {
         WebApplications.compared().forEach(wildFly.onLockstep()::deploy);
         try {

@@ -185,7 +185,7 @@ class SpringProgramsIT extends OnSharedServer {
     private void check(int series, boolean autoCommit, UnaryOperator<DataSource> wrapper) {
         Row.createTable();
         Note.createTables();
-        int count = Integer.getInteger("programs.seeds", Tier.repeats() ? 2500 : 400);
+        int count = Integer.getInteger("programs.seeds", Tier.repeats() ? 2500 : 150);
         Integer only = Integer.getInteger("programs.seed");
         int[] seeds = only != null ? new int[] {only} : IntStream.range(0, count).map(n -> series * 1_000_000 + n).toArray();
         boolean reports = series == 0 || series == 3;

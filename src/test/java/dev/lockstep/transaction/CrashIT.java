@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kills the server and the database while steps are committed, and while a timer waits. */
@@ -53,6 +54,7 @@ class CrashIT {
      * commit and its response.
      */
     @Test
+    @Tag("release")
     void aRepetitionGetsTheResponseThatACrashHasLost() {
         ServerProcess server = ServerProcess.shared();
         TestDatabase database = server.database();

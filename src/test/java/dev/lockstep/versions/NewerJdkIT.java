@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.lockstep.testing.Maven;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Maven chooses its profiles by {@code java.version}, so this needs no other JDK. */
+@Tag("release")
 class NewerJdkIT {
     @ParameterizedTest
     @CsvSource({"25.0.9, true", "26, false"})

@@ -27,6 +27,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +35,7 @@ import org.springframework.asm.ClassReader;
 import org.springframework.asm.Type;
 
 /** Lockstep is compiled with a newer Jackson and OpenTelemetry than a server or an application may give it. */
+@Tag("release")
 class OldestLibrariesIT {
     private static final String LIBRARIES = "(com/fasterxml/jackson|io/opentelemetry)/.*";
     private static final int CLASS_TAG = 7;

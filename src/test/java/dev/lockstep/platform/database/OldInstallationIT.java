@@ -24,6 +24,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares what calls and jobs cost before and after an installation has aged. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("release")
 class OldInstallationIT {
     private static final int ORDERS = 2000;
     /** An order has a partition and three cursors. */

@@ -26,12 +26,14 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Counts the round trips to the database for each kind of call. The server has another schema than the default one, which exists too. So
  * this also shows that all statements find the configured schema.
  */
+@Tag("release")
 class RoundTripsIT {
     private static final int CALLS = 30;
     private static final int WARM_UP = 8;

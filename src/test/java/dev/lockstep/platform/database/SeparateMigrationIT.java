@@ -17,6 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -118,6 +119,7 @@ class SeparateMigrationIT {
     }
 
     @Test
+    @Tag("release")
     void twoCommandsAtOnceUpgradeOneCellAndCreateAnother() {
         database.execute("drop schema lockstep");
         ReleasedData.load(6, database);

@@ -10,6 +10,7 @@ import dev.lockstep.testing.ServerProcess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.openqa.selenium.Keys;
@@ -24,6 +25,7 @@ interface ConsoleOfReaders {
 
     @Test
     @EnabledIf(value = "dev.lockstep.console.Browser#isWanted", disabledReason = "there is no chromium or no chromedriver on the PATH")
+    @Tag("release")
     default void showsReadersNoButtonThatChangesAnything() {
         TestCaller admin = TestCaller.with(server().http(), Map.of("role", "admin"));
         String partition = fill(admin);

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -246,6 +247,7 @@ class TwoNodesIT {
     /** One node is killed while schedules run and consumers work, then the other, so that for some seconds there is none. */
     @Test
     @Order(7)
+    @Tag("release")
     void keepsLimitsAndRunsEachScheduleOnceWhicheverNodeIsKilled() {
         List<String> names = IntStream.range(0, 10).mapToObj(i -> "punctual-" + i).toList();
         Map<String, Object> schedule = Map.of("everySeconds", 1, "queue", "punctual", "payload", 1, "missed", 1000);

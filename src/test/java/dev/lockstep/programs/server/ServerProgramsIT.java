@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,6 +106,7 @@ class ServerProgramsIT implements ProgramCases {
 
     @Test
     @Order(Integer.MAX_VALUE)
+    @Tag("release")
     void aNodeWithoutTheCachedConnectionManagerWarnsAndSplitsTwins() throws IOException {
         assertFalse(Files.readString(server.log()).contains(WARNING));
         try (Management management = Management.of(server.managementPort())) {
