@@ -57,9 +57,10 @@ interface UrgentJobs {
         jobs.push(Map.of("priority", 9), "match-urgent");
         WhatLiesAround.SOON.until(() -> depth(jobs) == otherMatches + 1);
         assertEquals(List.of("match-urgent"), next(jobs));
+        // with the statistics of empty tables, a join would read each of them once for each row of the others
         assertEquals(1, database().number("""
-            select count(c.marks) from lockstep.cursor c join lockstep.partition p on p.id = c.partition_id
-            join lockstep.queue q on q.id = p.queue_id where q.name = ?""", jobs.queue()));
+            select count(marks) from lockstep.cursor where partition_id = any (array(
+                select id from lockstep.partition where queue_id = (select id from lockstep.queue where name = ?)))""", jobs.queue()));
         database().execute("analyze lockstep.message, lockstep.filter_verdict");
     }
 
