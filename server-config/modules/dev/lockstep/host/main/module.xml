@@ -21,6 +21,7 @@
     <module name="org.jboss.as.server"/>
     <module name="org.jboss.as.web-common"/>
     <module name="org.jboss.dmr"/>
+    <module name="org.jboss.ironjacamar.jdbcadapters"/>
     <module name="org.jboss.metadata.common"/>
     <module name="org.jboss.metadata.ear"/>
     <module name="org.jboss.metadata.web"/>

@@ -24,7 +24,7 @@ final class OutageFilter implements Filter {
     /** Payara's heading for any failed call of an EJB. The exception follows in an entry of its own. */
     private static final String FAILED_CALL = "AS-EJB-00056|A system exception occurred during an invocation on EJB";
     /** Entries without an exception: of Hibernate, the driver, the transaction manager and Lockstep. */
-    private static final Pattern LOST = Pattern.compile("SQLState: (null|08|57P)|IJ000453|An I/O error occurred while sending"
+    private static final Pattern LOST = Pattern.compile("SQLState: (null|08|57P)|IJ000453|IJ000621|An I/O error occurred while sending"
         + "|connection has been closed|FATAL: terminating connection|ARJUNA012091|" + DatabaseFailure.DISCONNECTED.message()
         + "|in the database: " + DatabaseFailure.DISCONNECTED + "|" + DISCARDED + "|" + FAILED_CALL);
 
