@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.annotation.JacksonStdImpl;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
+import dev.lockstep.internal.Decimals;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -54,7 +55,7 @@ final class WholeNumbers extends JsonParserDelegate {
     }
 
     private void requireNoFraction() throws IOException {
-        if (hasToken(JsonToken.VALUE_NUMBER_FLOAT) && getDecimalValue().stripTrailingZeros().scale() > 0) {
+        if (hasToken(JsonToken.VALUE_NUMBER_FLOAT) && !Decimals.isWhole(getDecimalValue())) {
             throw doesNotFit();
         }
     }

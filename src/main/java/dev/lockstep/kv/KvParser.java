@@ -1,5 +1,6 @@
 package dev.lockstep.kv;
 
+import dev.lockstep.internal.Decimals;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.Refusal;
 import dev.lockstep.platform.json.JsonValue;
@@ -287,8 +288,7 @@ public final class KvParser {
         /** The integer, cut to 64 bits; {@code 1.0} and {@code 1e3} are integers too. Empty if the value is not one. */
         static Optional<Long> integer(JsonValue value) {
             BigDecimal number = value.numberOrNull();
-            // only a number with a small exponent can have a fraction, so stripping its zeros is cheap
-            if (number == null || number.scale() > 0 && number.stripTrailingZeros().scale() > 0) {
+            if (number == null || !Decimals.isWhole(number)) {
                 return Optional.empty();
             }
             return Optional.of(number.max(MIN).min(MAX).longValue());

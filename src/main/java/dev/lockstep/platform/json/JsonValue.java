@@ -2,6 +2,7 @@ package dev.lockstep.platform.json;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.lockstep.internal.Decimals;
 import dev.lockstep.platform.error.ErrorCode;
 import dev.lockstep.platform.error.LimitRefusal;
 import java.io.IOException;
@@ -176,8 +177,7 @@ public final class JsonValue {
     /** Whether the value is an integer that fits 64 bits. {@code 1.0} is one; {@code 1.5} and {@code "1"} are not. */
     public boolean isLong() {
         BigDecimal number = numberOrNull();
-        return number != null && (long) number.precision() - number.scale() <= 20 && number.stripTrailingZeros().scale() <= 0
-            && number.toBigInteger().bitLength() < Long.SIZE;
+        return number != null && Decimals.isWhole(number, 20) && number.toBigInteger().bitLength() < Long.SIZE;
     }
 
     public long asLong() {

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.lockstep.internal.Decimals;
 import dev.lockstep.spring.PayloadConverter;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
-import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -95,7 +95,7 @@ final class LossChecks {
             boolean hasChanged = false;
             try (JsonParser input = JSON.createParser(json); JsonGenerator output = JSON.createGenerator(text)) {
                 while (input.nextToken() != null) {
-                    if (input.hasToken(JsonToken.VALUE_NUMBER_FLOAT) && isWhole(input.getDecimalValue())) {
+                    if (input.hasToken(JsonToken.VALUE_NUMBER_FLOAT) && Decimals.isWhole(input.getDecimalValue(), MAX_DIGITS)) {
                         output.writeNumber(input.getDecimalValue().toBigIntegerExact());
                         hasChanged = true;
                     } else {
@@ -104,10 +104,6 @@ final class LossChecks {
                 }
             }
             return hasChanged ? Optional.of(text.toString()) : Optional.empty();
-        }
-
-        private static boolean isWhole(BigDecimal number) {
-            return (long) number.precision() - number.scale() <= MAX_DIGITS && number.stripTrailingZeros().scale() <= 0;
         }
     }
 }
