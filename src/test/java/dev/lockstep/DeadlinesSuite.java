@@ -20,6 +20,7 @@ import org.junit.platform.suite.api.Suite;
     "dev.lockstep.platform.contention.HeldRowsIT",
     "dev.lockstep.platform.contention.HeldRowsOfJavaCallersIT",
     "dev.lockstep.pop.SlowClaimsIT",
+    "dev.lockstep.spring.SpringJmsRunsIT",
     "dev.lockstep.worker.RegularLeaseAheadIT",
     "dev.lockstep.worker.ShortHandlersIT",
     "dev.lockstep.platform.database.MillionOrdersBeforeRelease",

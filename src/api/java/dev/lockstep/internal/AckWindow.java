@@ -50,9 +50,19 @@ public final class AckWindow {
         return isRunRefused;
     }
 
+    /** Whether another short job fits. */
+    public boolean hasRoom() {
+        lock.lock();
+        try {
+            return jobs < MAX_JOBS && work + PrefetchPolicy.LONG_JOB <= MAX_WORK;
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Waits until another short job fits. */
     public void awaitRoom() {
-        await(() -> work + PrefetchPolicy.LONG_JOB <= MAX_WORK);
+        await(this::hasRoom);
     }
 
     /** Waits until all acks have ended. */

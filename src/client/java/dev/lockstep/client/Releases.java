@@ -1,21 +1,18 @@
 package dev.lockstep.client;
 
+import dev.lockstep.client.internal.LateReleases;
 import java.lang.System.Logger.Level;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** Returns unhandled messages to their queue. A release that fails during an outage is retried, so they need not wait for their lease. */
 @NullMarked
 final class Releases {
-    /** Even after a lease has expired, its release still undoes the delivery attempt. */
-    private static final long RETRY_AFTER_EXPIRY = TimeUnit.MINUTES.toNanos(10);
-
     /** Each list has messages of one lease. */
     private final Queue<List<Leased>> pending = new ConcurrentLinkedQueue<>();
     /** The messages with which their leases are to end. */
@@ -99,7 +96,7 @@ final class Releases {
             return true;
         } catch (RuntimeException e) {
             boolean isRejected = e instanceof CallFailedException failed && FailedCalls.isRejected(failed.status());
-            if (isRejected || System.nanoTime() - lease.endsAt() > RETRY_AFTER_EXPIRY) {
+            if (isRejected || LateReleases.areUseless(lease.endsAt())) {
                 warn(messages, e.toString());
                 return true;
             }

@@ -17,6 +17,7 @@ import jakarta.jms.Message;
 import jakarta.jms.Session;
 import jakarta.jms.TransactionRolledBackRuntimeException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -156,6 +157,25 @@ class RunsIT extends MessagingCase {
         int last = receiveIntoARun();
 
         end(how);
+
+        await().atMost(SOON).until(() -> lastLeased() == -1);
+        assertCounted(jms.createConsumer(queue), firstDeliveries(last + 1, last + 5));
+    }
+
+    /** The client gives a call up at once, so the outage outlasts its patience. */
+    @Test
+    void releasesTheRestAfterAnOutage() {
+        fillGroup("a", WARM_UP + BACKLOG, push -> push);
+        session = kept(new LockstepConnectionFactory(gateway.client(Duration.ZERO)).createContext(Session.SESSION_TRANSACTED));
+        consumer = session.createConsumer(queue);
+        gateway.refuse(503, body -> body.contains("\"offsets\"") || body.contains("\"lastOffset\""));
+        int last = receiveIntoARun();
+        session.commit();
+        long refused = gateway.calls("/pull/release");
+        consumer.close();
+        await().atMost(SOON).until(() -> gateway.calls("/pull/release") > refused);
+
+        gateway.refuse(503, _ -> false);
 
         await().atMost(SOON).until(() -> lastLeased() == -1);
         assertCounted(jms.createConsumer(queue), firstDeliveries(last + 1, last + 5));

@@ -3,7 +3,9 @@ package dev.lockstep.jms.broker;
 import dev.lockstep.client.internal.SqlAcks;
 import dev.lockstep.client.internal.SqlAcks.Fetched;
 import dev.lockstep.internal.PrefetchPolicy;
+import dev.lockstep.jms.message.Failures;
 import dev.lockstep.queues.Queues.Leased;
+import jakarta.jms.JMSException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -39,7 +41,12 @@ public final class PartitionRun {
     private boolean isStopped;
     private boolean isShortened;
     private boolean isAbandoned;
+    /** Whether the open message has joined a transaction of the application, which ends the run. */
     private volatile boolean hasSqlAck;
+    /** Whether the transaction of a framework may have locked the lease. A call that shortens it would wait for that. */
+    private boolean isLocked;
+    /** Whether the last settled message was acknowledged in SQL, and no later ack in SQL has shown that this was committed. */
+    private boolean hasUncheckedAck;
 
     /** Begins with the first message handed over. */
     PartitionRun(Provider provider, TaskGroup tasks, Object source, List<Fetched> popped) {
@@ -110,6 +117,8 @@ public final class PartitionRun {
 
     private synchronized boolean settle(Leased message) {
         open = open.filter(one -> one.head().offset() != message.head().offset());
+        hasUncheckedAck |= isLocked;
+        isLocked = false;
         unconfirmed.remove(message.head().offset());
         if (unconfirmed.isEmpty()) {
             acksEnded.complete(true);
@@ -152,13 +161,13 @@ public final class PartitionRun {
             takeLastToKeep().ifPresent(last -> Provider.attempt(() -> provider.run(queues -> ((SqlAcks) queues).shorten(last))));
             List<Leased> unwanted = takeRest();
             if (!unwanted.isEmpty()) {
-                Provider.attempt(() -> provider.run(queues -> queues.release(unwanted)));
+                Provider.attempt(() -> Releases.send(provider, unwanted));
             }
         }
     }
 
     private synchronized Optional<Leased> takeLastToKeep() {
-        Optional<Leased> last = isShortened || rest.isEmpty() ? Optional.empty() : open;
+        Optional<Leased> last = isShortened || isLocked || rest.isEmpty() ? Optional.empty() : open;
         isShortened |= last.isPresent();
         return last;
     }
@@ -180,5 +189,26 @@ public final class PartitionRun {
 
     boolean hasSqlAck() {
         return hasSqlAck;
+    }
+
+    /** Runs the ack of a framework that acknowledges every message of the consumer in SQL. The run goes on. */
+    void acknowledgeInSql(Failures.Action ack) throws JMSException {
+        synchronized (releasing) {
+            synchronized (this) {
+                isLocked = true;
+            }
+        }
+        ack.run();
+        synchronized (this) {
+            hasUncheckedAck = false;
+        }
+    }
+
+    /**
+     * If so, the open message may only be acknowledged in SQL, or released. The application may have rolled the last ack back unnoticed.
+     * The database rejects the next ack then, but a call over HTTP would settle both messages.
+     */
+    synchronized boolean hasUncheckedAck() {
+        return hasUncheckedAck;
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Decides how long the next {@link PartitionRun} of a consumer is, and keeps the current one. A run is no longer than the
  * {@link PrefetchPolicy} allows, nor than the number of messages that the consumer has lately settled one by one. So a consumer that lives
- * for a single receive, takes several messages for a commit, or acknowledges in SQL leases none in vain.
+ * for a single receive, takes several messages for a commit, or receives inside a transaction leases none in vain.
  *
  * <p>Any thread may release. The other methods are called by one thread at a time.
  */

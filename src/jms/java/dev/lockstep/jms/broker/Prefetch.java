@@ -221,7 +221,7 @@ public final class Prefetch {
     private void send(List<Fetched> released) {
         released.stream().map(Fetched::leased)
             .collect(Collectors.groupingBy(one -> one.ack().leaseId(), LinkedHashMap::new, Collectors.toList()))
-            .forEach((lease, messages) -> Provider.attempt(() -> provider.run(queues -> queues.release(messages))));
+            .forEach((lease, messages) -> Provider.attempt(() -> Releases.send(provider, messages)));
     }
 
     private void change(Runnable work) {

@@ -1,6 +1,6 @@
 package dev.lockstep.jms.session;
 
-import dev.lockstep.internal.PrefetchPolicy;
+import dev.lockstep.internal.AckWindow;
 import dev.lockstep.jms.broker.Provider;
 import dev.lockstep.jms.broker.Receipt;
 import dev.lockstep.jms.broker.TaskGroup;
@@ -19,17 +19,15 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class AutoAcks {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
-    private static final long MAX_UNCONFIRMED_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
-
-    private record Due(Receipt receipt, long since) {
-    }
 
     private final ConnectionState connection;
     private final TaskGroup tasks;
     /** Held by a background task during its call. */
     private final Object sending = new Object();
-    /** Oldest first, beginning with those of the running call. */
-    private final List<Due> unconfirmed = new ArrayList<>();
+    /** A message is acknowledged before a receive returns it, so it counts with the running time of the one before it. */
+    private final AckWindow window = new AckWindow();
+    /** The acks for the next call. */
+    private final List<Receipt> waiting = new ArrayList<>();
     private boolean hasWaitingTask;
 
     AutoAcks(ConnectionState connection, TaskGroup tasks) {
@@ -39,7 +37,8 @@ final class AutoAcks {
 
     synchronized void add(List<Receipt> receipts) {
         receipts.forEach(Receipt::beginBackgroundAck);
-        receipts.forEach(receipt -> unconfirmed.add(new Due(receipt, System.nanoTime())));
+        receipts.forEach(receipt -> window.add(receipt.workBefore()));
+        waiting.addAll(receipts);
         if (!hasWaitingTask) {
             tasks.startNonDaemon(this::send);
             hasWaitingTask = true;
@@ -47,10 +46,8 @@ final class AutoAcks {
     }
 
     /** Whether a crash would repeat so little that the session may handle another message. */
-    synchronized boolean keepUp() {
-        return unconfirmed.isEmpty()
-            || (unconfirmed.size() < PrefetchPolicy.MAX_MESSAGES
-                && System.nanoTime() - unconfirmed.getFirst().since() < MAX_UNCONFIRMED_NANOS);
+    boolean keepUp() {
+        return window.hasRoom();
     }
 
     private void send() {
@@ -59,7 +56,7 @@ final class AutoAcks {
             try {
                 acknowledge(receipts);
             } finally {
-                end(receipts.size());
+                receipts.forEach(receipt -> window.remove(receipt.workBefore()));
                 receipts.forEach(receipt -> receipt.ended().accept(false));
             }
         }
@@ -67,11 +64,9 @@ final class AutoAcks {
 
     private synchronized List<Receipt> begin() {
         hasWaitingTask = false;
-        return unconfirmed.stream().map(Due::receipt).toList();
-    }
-
-    private synchronized void end(int sent) {
-        unconfirmed.subList(0, sent).clear();
+        List<Receipt> all = List.copyOf(waiting);
+        waiting.clear();
+        return all;
     }
 
     /** One message that was aborted or has lost its lease rejects the whole step. */

@@ -37,7 +37,7 @@ final class SqlDelivery implements JmsDelivery {
     /** Acks the message in a transaction whose end then settles it. If the ack fails, no attempt counts. */
     void join(SqlTransaction transaction) throws JMSException {
         try {
-            acknowledgeIn(transaction);
+            receipt.acknowledgeLast(() -> acknowledgeIn(transaction));
         } catch (JMSException e) {
             excuse();
             end(false);
@@ -60,7 +60,8 @@ final class SqlDelivery implements JmsDelivery {
 
     @Override
     public void acknowledge() throws JMSException {
-        acknowledgeIn(session.sqlTransaction().orElseThrow());
+        SqlTransaction transaction = session.sqlTransaction().orElseThrow();
+        receipt.acknowledgeInTurn(() -> acknowledgeIn(transaction));
     }
 
     @Override
@@ -99,7 +100,7 @@ final class SqlDelivery implements JmsDelivery {
 
     private void giveBack() {
         try {
-            if (isExcused) {
+            if (isExcused || receipt.mustBeReleased()) {
                 receipt.release(provider);
             } else {
                 receipt.report(provider,
