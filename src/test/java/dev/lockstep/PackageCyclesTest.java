@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PackageCyclesTest {
     private static final Pattern PACKAGE = Pattern.compile("(?m)^package dev\\.lockstep\\.([\\w.]+);");
     private static final Pattern IMPORT = Pattern.compile("(?m)^import (?:static )?dev\\.lockstep\\.([a-z.]+)\\.(?:\\w+\\.)*(\\w+);");
+    private static final Pattern WIRE = Pattern.compile("jackson|java\\.net\\.|/api/v1");
     private static final String IGNORED = "";
 
     @Test
@@ -46,6 +47,15 @@ class PackageCyclesTest {
     @ValueSource(strings = {"client", "spring"})
     void aLibraryHasNoneBelowItsRoot(String library) throws IOException {
         assertNone(library, name -> name.equals(library) ? IGNORED : name);
+    }
+
+    @Test
+    void theConsumerOfTheClientKnowsNeitherJsonNorHttp() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("src/client/java/dev/lockstep/client/internal/consumer"))) {
+            for (Path file : files.toList()) {
+                assertFalse(WIRE.matcher(Files.readString(file)).find(), file::toString);
+            }
+        }
     }
 
     /** @param sliceOf names the part that a package belongs to */

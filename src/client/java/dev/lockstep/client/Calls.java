@@ -1,5 +1,6 @@
 package dev.lockstep.client;
 
+import dev.lockstep.client.internal.FailedCalls;
 import dev.lockstep.internal.WireText;
 import java.io.IOException;
 import java.net.URI;

@@ -3,6 +3,8 @@ package dev.lockstep.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.client.internal.FailedCalls;
+import dev.lockstep.client.internal.consumer.ConsumerContext;
 import java.lang.System.Logger.Level;
 import java.net.http.HttpResponse;
 import java.time.Duration;

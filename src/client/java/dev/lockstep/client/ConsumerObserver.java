@@ -1,5 +1,6 @@
 package dev.lockstep.client;
 
+import dev.lockstep.client.internal.consumer.ConsumerContext;
 import dev.lockstep.internal.Causes;
 import dev.lockstep.step.AckError;
 import java.time.Duration;

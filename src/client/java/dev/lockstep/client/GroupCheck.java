@@ -1,6 +1,8 @@
 package dev.lockstep.client;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.lockstep.client.internal.FailedCalls;
+import dev.lockstep.client.internal.consumer.ConsumerContext;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 

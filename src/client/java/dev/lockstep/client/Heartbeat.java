@@ -2,6 +2,8 @@ package dev.lockstep.client;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.client.internal.consumer.ConsumerCalls;
+import dev.lockstep.client.internal.consumer.ConsumerContext;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.security.SecureRandom;
@@ -23,12 +25,12 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class Heartbeat {
-    static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long PAUSE_NANOS = ConsumerCalls.HEARTBEAT_PAUSE.toNanos();
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final int HEARD = 204;
 
     private final Map<Integer, String> holders = new HashMap<>();
-    private final List<ConsumerContext> consumers = new ArrayList<>();
+    private final List<HttpConsumerCalls> consumers = new ArrayList<>();
     private @Nullable Thread sender;
     private boolean hasNewHolder;
     private volatile OptionalLong heardAt = OptionalLong.empty();
@@ -37,18 +39,18 @@ final class Heartbeat {
         return holders.computeIfAbsent(subscription.leaseSeconds(), _ -> HexFormat.of().toHexDigits(new SecureRandom().nextInt(), 6));
     }
 
-    synchronized void add(ConsumerContext consumer) {
+    synchronized void add(HttpConsumerCalls consumer) {
         if (sender == null) {
-            Calls calls = consumer.calls().aside().waitingAtMost(TIMEOUT);
+            Calls calls = consumer.calls.aside().waitingAtMost(TIMEOUT);
             sender = Thread.ofPlatform().name("lockstep-heartbeat").daemon().start(() -> keepSending(calls));
-        } else if (consumers.stream().noneMatch(other -> other.subscription().leaseSeconds() == consumer.subscription().leaseSeconds())) {
+        } else if (consumers.stream().noneMatch(other -> other.subscription.leaseSeconds() == consumer.subscription.leaseSeconds())) {
             hasNewHolder = true;
             notifyAll();
         }
         consumers.add(consumer);
     }
 
-    synchronized void remove(ConsumerContext consumer) {
+    synchronized void remove(HttpConsumerCalls consumer) {
         consumers.remove(consumer);
         if (consumers.isEmpty() && sender != null) {
             sender.interrupt();
@@ -90,9 +92,9 @@ final class Heartbeat {
 
     private synchronized ObjectNode nextBeat() {
         hasNewHolder = false;
-        ObjectNode beat = JsonNodeFactory.instance.objectNode().put("queue", consumers.getFirst().subscription().queue());
+        ObjectNode beat = JsonNodeFactory.instance.objectNode().put("queue", consumers.getFirst().subscription.queue());
         ObjectNode lengths = beat.putObject("holders");
-        consumers.forEach(one -> lengths.put(holderOf(one.subscription()), one.subscription().leaseSeconds()));
+        consumers.forEach(one -> lengths.put(holderOf(one.subscription), one.subscription.leaseSeconds()));
         return beat;
     }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.client;
 
+import dev.lockstep.client.internal.FailedCalls;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;

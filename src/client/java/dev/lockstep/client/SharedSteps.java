@@ -2,7 +2,11 @@ package dev.lockstep.client;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.lockstep.client.SharedCalls.Call;
+import dev.lockstep.client.internal.FailedCalls;
+import dev.lockstep.client.internal.TraceParents;
+import dev.lockstep.client.internal.sharing.SharedCalls;
+import dev.lockstep.client.internal.sharing.SharedCalls.Call;
+import dev.lockstep.client.internal.sharing.StepPace;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -12,7 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class SharedSteps {
-    private static final Pattern UNSAMPLED = Pattern.compile("00-.{32}-.{16}-.[02468ace]");
-
     /** What a call has done for one step. */
     sealed interface Outcome {
     }
@@ -46,12 +47,12 @@ final class SharedSteps {
         private final String body;
         private final String key;
         private final @Nullable String traceparent;
-        private final Optional<Completion> job;
+        private final Optional<SharedCalls.Member> job;
         private final CountDownLatch ended = new CountDownLatch(1);
         private volatile Outcome outcome = Returned.MAYBE_APPLIED;
 
         /** @param job empty unless a handler has returned the step */
-        Entry(String body, String key, @Nullable String traceparent, Optional<Completion> job) {
+        Entry(String body, String key, @Nullable String traceparent, Optional<SharedCalls.Member> job) {
             this.job = job;
             this.body = body;
             this.key = key;
@@ -70,12 +71,12 @@ final class SharedSteps {
 
         @Override
         public long jobTime() {
-            return job.map(Completion::jobTime).orElse(0L);
+            return job.map(SharedCalls.Member::jobTime).orElse(0L);
         }
 
         @Override
         public boolean prefersOneCall() {
-            return job.filter(Completion::prefersOneCall).isPresent();
+            return job.filter(SharedCalls.Member::prefersOneCall).isPresent();
         }
 
         private String json() {
@@ -100,18 +101,13 @@ final class SharedSteps {
     private final Map<Boolean, Lane> lanes = new ConcurrentHashMap<>();
     private final SharingPause pause = new SharingPause(System::nanoTime);
 
-    /** A step in a sampled trace shares no call, so that it has a span of its own. */
-    static boolean isSampled(@Nullable String traceparent) {
-        return traceparent != null && !UNSAMPLED.matcher(traceparent).matches();
-    }
-
     /**
      * Sends a small step, together with those of other threads if there are any.
      *
      * @param alone sends it in a call of its own
      */
     Outcome send(Calls calls, Calls.Way way, Entry entry, SendLimit.Send<StepAnswer> alone) throws IOException, InterruptedException {
-        if (pause.isOn() || isSampled(entry.traceparent) || Thread.currentThread().isInterrupted()) {
+        if (pause.isOn() || TraceParents.isSampled(entry.traceparent) || Thread.currentThread().isInterrupted()) {
             return new Answered(alone.run());
         }
         Lane lane = Objects.requireNonNull(

@@ -1,5 +1,6 @@
 package dev.lockstep.client;
 
+import dev.lockstep.client.internal.SqlStates;
 import java.sql.SQLTransientException;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -10,11 +11,10 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public class SqlQueueFullException extends SQLTransientException {
-    static final String STATE = "LK003";
     private static final long serialVersionUID = 1;
 
     /** Creates the exception. The constructor is public so that test doubles can throw it. */
     public SqlQueueFullException(String message, @Nullable Throwable cause) {
-        super(message, STATE, cause);
+        super(message, SqlStates.QUEUE_FULL, cause);
     }
 }

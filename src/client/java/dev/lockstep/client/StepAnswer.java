@@ -1,6 +1,7 @@
 package dev.lockstep.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.client.internal.FailedCalls;
 import dev.lockstep.client.internal.Gateways;
 import java.net.http.HttpResponse;
 import java.util.Map;

@@ -3,6 +3,9 @@ package dev.lockstep.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.lockstep.client.internal.FailedCalls;
+import dev.lockstep.client.internal.consumer.ConsumerContext;
+import dev.lockstep.client.internal.sharing.SharedCalls;
 import dev.lockstep.internal.WireText;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.AckError;
@@ -53,7 +56,7 @@ final class Submission {
     private Remedy remedy = Remedy.NONE;
     /** Only the first call may be shared. */
     private boolean sharesNextCall;
-    private Optional<Completion> job = Optional.empty();
+    private Optional<SharedCalls.Member> job = Optional.empty();
     private int refusalsInARow;
     private List<String> plainerBodies = List.of();
 
@@ -87,7 +90,7 @@ final class Submission {
      *
      * @param completed empty unless a handler has returned the step
      */
-    Submission sharingItsCall(Optional<Completion> completed) {
+    Submission sharingItsCall(Optional<SharedCalls.Member> completed) {
         job = completed;
         sharesNextCall = body.length() <= SmallSteps.MAX_CHARACTERS && SmallSteps.hasSmallParts(step)
             && tree.path("pop").path("batch").asInt() <= SmallSteps.MAX_POPPED;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
+import dev.lockstep.client.internal.consumer.RetryDelays;
 import dev.lockstep.step.Ack;
 import dev.lockstep.step.Expiry;
 import dev.lockstep.step.Json;
@@ -330,7 +331,8 @@ class LockstepClientIT {
     @Test
     void aFailedMessageOfAWorkQueueWaitsWhileOthersGoOn() {
         Subscription usual = Subscription.to(queue, "g");
-        assertEquals(List.of(1L, 2L, 60L), Stream.of(1, 2, 5000).map(attempt -> usual.delayAfter(attempt).toSeconds()).toList());
+        assertEquals(List.of(1L, 2L, 60L),
+            Stream.of(1, 2, 5000).map(attempt -> RetryDelays.after(usual, attempt).orElseThrow().toSeconds()).toList());
         client.configure(queue, Map.of("ordered", false));
         client.apply(new Step().push(queue, 0).push(queue, 1).push(queue, 2));
         List<String> seen = new CopyOnWriteArrayList<>();

@@ -78,15 +78,14 @@ class LostLeaseIT {
             CountDownLatch last = new CountDownLatch(1);
             long stopped = System.nanoTime();
             Subscription runs = Subscription.to(arguments[1], "g").messagesPerAck(100);
-            ConsumerContext context = new ConsumerContext(client.calls, runs, false, () -> stopped);
-            Consumer consumer = new Consumer(context, Consumers.STANDARD, StepHandling.of(context, (message, delivery) -> {
+            Consumer consumer = Consumers.STANDARD.ofSteps(client.calls, runs, (message, delivery) -> {
                 if (message.offset() == 1 && !hasEndedLease.getAndSet(true)) {
                     client.apply(new Step().ack(delivery.ack().retry()));
                 } else if (message.offset() == 1) {
                     last.countDown();
                 }
                 return null;
-            }));
+            }, () -> stopped);
             last.await(1, TimeUnit.MINUTES);
             consumer.close();
         }

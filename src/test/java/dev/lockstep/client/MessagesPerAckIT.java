@@ -83,11 +83,10 @@ class MessagesPerAckIT {
             Optional.of(ResponseJson.read(answer.body())).filter(body -> !body.path("results").isEmpty()).ifPresent(steps::add);
             return new Answer(true, answer.status(), changeResponse.apply(answer.body()));
         });
-        ConsumerContext context = new ConsumerContext(gateway.client(Duration.ZERO).calls, subscription, false, clock::get);
-        consumer = new Consumer(context, new Consumers(null, timeout), StepHandling.of(context, (message, delivery) -> {
+        consumer = new Consumers(null, timeout).ofSteps(gateway.client(Duration.ZERO).calls, subscription, (message, delivery) -> {
             calls.add(message.payload() + "@" + delivery.attempt());
             return handler.onMessage(message, delivery);
-        }));
+        }, clock::get);
     }
 
     /** Only the first attempt of job 3, in the middle of the run, does anything. */

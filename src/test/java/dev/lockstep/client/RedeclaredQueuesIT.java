@@ -74,7 +74,7 @@ class RedeclaredQueuesIT {
     @Test
     void aWaitWithoutALeaseEndsWhenItsQueueIsANewOne() {
         client.pop(subscription, 1, Duration.ZERO);
-        CompletableFuture<Response> ready = broker.http().sendAsync("GET", subscription.readyPath(Duration.ofSeconds(60)), null);
+        CompletableFuture<Response> ready = broker.http().sendAsync("GET", Pops.readyPath(subscription, Duration.ofSeconds(60)), null);
         await().until(() -> broker.waitingPops(queue) == 1);
 
         delete();

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.client.Gateway.Answer;
+import dev.lockstep.client.internal.sharing.HeldAcks;
 import dev.lockstep.step.Push;
 import dev.lockstep.step.Step;
 import dev.lockstep.testing.Http;

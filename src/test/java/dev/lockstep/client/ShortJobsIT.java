@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.lockstep.client.internal.sharing.HeldAcks;
 import dev.lockstep.step.Cancellation;
 import dev.lockstep.step.JobStatus.State;
 import dev.lockstep.step.Push;
@@ -85,11 +86,10 @@ class ShortJobsIT {
         IntStream.range(0, jobs)
             .forEach(job -> all.push(Push.to(queue.name(), job).partition(partition.apply(job)).transactionId("" + job)));
         client.apply(all);
-        ConsumerContext context = new ConsumerContext(gateway.client(Duration.ZERO).calls, subscription, false, clock::get);
-        consumer = new Consumer(context, Consumers.STANDARD, StepHandling.of(context, (message, delivery) -> {
+        consumer = Consumers.STANDARD.ofSteps(gateway.client(Duration.ZERO).calls, subscription, (message, delivery) -> {
             calls.add(message.payload() + "@" + delivery.attempt());
             return handler.onMessage(message, delivery);
-        }));
+        }, clock::get);
     }
 
     private Step take(long micros) {

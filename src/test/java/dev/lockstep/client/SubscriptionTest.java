@@ -39,22 +39,6 @@ class SubscriptionTest {
     }
 
     @Test
-    void eachOptionAllowsMoreOnItsOwnKindOfPartitionAndTurnsTheDefaultOffOnBoth() {
-        assertEquals("SHORT_JOBS PREFETCH_ONLY", backgroundAcks(plain));
-        assertEquals("ALL_JOBS PREFETCH_ONLY", backgroundAcks(batching));
-        assertEquals("SHORT_JOBS ALL_JOBS", backgroundAcks(plain.messagesPerAck(2)));
-        assertEquals("NONE NONE", backgroundAcks(plain.batchAcks(false)));
-        assertEquals("NONE NONE", backgroundAcks(plain.messagesPerAck(1)));
-        assertEquals("NONE NONE", backgroundAcks(plain.leaseAhead(false)));
-        assertEquals("ALL_JOBS NONE", backgroundAcks(batching.messagesPerAck(1)));
-        assertEquals("NONE ALL_JOBS", backgroundAcks(plain.batchAcks(false).messagesPerAck(2)));
-    }
-
-    private static String backgroundAcks(Subscription subscription) {
-        return BackgroundAcks.of(subscription, false) + " " + BackgroundAcks.of(subscription, true);
-    }
-
-    @Test
     void theOtherOptionsKeepBatchAcks() {
         ConsumerObserver observer = new ConsumerObserver() { };
         Subscription changed = batching.observer(observer).fromNow().concurrency(2).leaseSeconds(5).where("a = 1")

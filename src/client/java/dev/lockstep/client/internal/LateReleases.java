@@ -11,8 +11,8 @@ public final class LateReleases {
     private LateReleases() {
     }
 
-    /** Whether to give up on a lease that ends at this {@link System#nanoTime}. */
-    public static boolean areUseless(long leaseEndsAt) {
-        return System.nanoTime() - leaseEndsAt > RETRY_AFTER_EXPIRY;
+    /** Whether to give up on a lease that has expired so many nanoseconds ago. */
+    public static boolean areUseless(long sinceExpiry) {
+        return sinceExpiry > RETRY_AFTER_EXPIRY;
     }
 }

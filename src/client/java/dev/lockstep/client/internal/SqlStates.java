@@ -8,6 +8,9 @@ import org.jspecify.annotations.NullMarked;
 /** Finds the database's report in a failure, however a framework has wrapped it. */
 @NullMarked
 public final class SqlStates {
+    /** A push has met the backlog limit of its queue. */
+    public static final String QUEUE_FULL = "LK003";
+
     private SqlStates() {
     }
 

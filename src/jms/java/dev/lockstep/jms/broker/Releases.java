@@ -38,7 +38,7 @@ final class Releases {
                 provider.run(queues -> queues.release(messages));
                 return;
             } catch (JMSException e) {
-                if (!Failures.isOutage(e) || LateReleases.areUseless(leaseEndsAt)) {
+                if (!Failures.isOutage(e) || LateReleases.areUseless(System.nanoTime() - leaseEndsAt)) {
                     throw e;
                 }
             }
