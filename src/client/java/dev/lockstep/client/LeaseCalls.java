@@ -7,21 +7,21 @@ import dev.lockstep.client.internal.consumer.ConsumerCalls;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/**
- * Renews leases and gives them back, for consumers and for Jakarta Messaging.
- *
- * @param post sends a body to a path, as patiently as the caller needs
- */
+/** Renews leases and gives them back, for consumers and for Jakarta Messaging. */
 @NullMarked
-record LeaseCalls(BiFunction<String, ObjectNode, JsonNode> post) {
+record LeaseCalls(Server server) {
+    /** Sends a call, as patiently as its caller needs. */
+    interface Server {
+        JsonNode post(String path, JsonNode body);
+    }
+
     ConsumerCalls.Renewal extend(String leaseId, int seconds, boolean listsHeld) {
         ObjectNode body = JsonNodeFactory.instance.objectNode().put("seconds", seconds);
         JsonNode response =
-            post.apply("/api/v1/lease/" + Calls.encoded(leaseId) + "/extend", listsHeld ? body.put("listHeld", true) : body);
+            server.post("/api/v1/lease/" + Calls.encoded(leaseId) + "/extend", listsHeld ? body.put("listHeld", true) : body);
         if (!response.required("success").asBoolean()) {
             return new ConsumerCalls.Ended();
         }
@@ -37,11 +37,11 @@ record LeaseCalls(BiFunction<String, ObjectNode, JsonNode> post) {
     void release(String group, String leaseId, OptionalLong partitionId, List<Long> offsets) {
         ObjectNode body = ofLease(group, leaseId).putPOJO("offsets", offsets);
         partitionId.ifPresent(id -> body.put("partitionId", Long.toString(id)));
-        post.apply("/api/v1/pull/release", body);
+        server.post("/api/v1/pull/release", body);
     }
 
     void shorten(String group, String leaseId, long partitionId, long lastOffset) {
-        post.apply("/api/v1/pull/shorten",
+        server.post("/api/v1/pull/shorten",
             ofLease(group, leaseId).put("partitionId", Long.toString(partitionId)).put("lastOffset", lastOffset));
     }
 

@@ -2,7 +2,6 @@ package dev.lockstep.client.internal;
 
 import static dev.lockstep.client.internal.SqlStates.hasState;
 
-import dev.lockstep.client.internal.SqlStates;
 import dev.lockstep.worker.spi.RetryTable;
 import dev.lockstep.worker.spi.RetryTable.Outcome;
 import org.jspecify.annotations.NullMarked;
