@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
@@ -63,6 +64,15 @@ class TransactionalConsumerIT extends ConsumerFixture {
             assertTrue(consumer.failure().isEmpty());
         }
         database.execute("drop schema " + table + " cascade");
+    }
+
+    @Test
+    void theExampleOfTheManualSellsTwoSeats() {
+        List<String> answers = Stream.of("ada", "bob", "eve").map(customer -> OrdersExample.book(client, queue.name(), customer)).toList();
+
+        assertEquals(List.of("booked", "booked", "sold out"), answers);
+        assertEquals(List.of("ada", "bob"), client.pop(Subscription.to("tickets", queue.name()), 10, Duration.ZERO).stream()
+            .map(ticket -> ticket.message().as(String.class)).toList());
     }
 
     @Test

@@ -22,7 +22,7 @@ class JavaExcerptTest {
     @ParameterizedTest
     @ValueSource(strings = {"README.md", "docs/java.md", "docs/workers.md", "docs/recipes.md", "docs/retries.md", "docs/client.md",
         "docs/messages.md", "docs/spring.md", "docs/stopping.md", "docs/testing.md", "docs/spring-reference.md", "docs/work-queues.md",
-        "docs/payload-changes.md"})
+        "docs/payload-changes.md", "docs/keys-and-locks.md"})
     void everyExcerptIsTested(String document) throws IOException {
         List<String> excerpts = EXCERPT.matcher(Files.readString(Path.of(document))).results().map(JavaExcerptTest::text).toList();
         String tested = tested();
