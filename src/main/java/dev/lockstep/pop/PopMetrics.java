@@ -47,9 +47,11 @@ public class PopMetrics implements ContainerResponseFilter {
 
     @Override
     public void filter(ContainerRequestContext request, ContainerResponseContext response) {
-        if (response.getEntity() instanceof PopResponse pop) {
-            pops.add(pop.messages().isEmpty() ? Result.EMPTY : Result.FILLED);
-            messages.increment(pop.messages().size());
+        if (response.getEntity() instanceof UndeliverablePops.WithMessages delivery) {
+            delivery.popSizes().forEach(size -> {
+                pops.add(size == 0 ? Result.EMPTY : Result.FILLED);
+                messages.increment(size);
+            });
         } else if (response.getStatus() == Status.NO_CONTENT.getStatusCode() && CallNames.of(request).startsWith(POP)) {
             pops.add(Result.EMPTY);
         }

@@ -12,6 +12,7 @@ import dev.lockstep.claim.PoppedMessage;
 import dev.lockstep.pop.UndeliverablePops.WithMessages;
 import dev.lockstep.queue.RetryBackoff;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -71,5 +72,10 @@ public record PopResponse(boolean success, String queue, @Nullable String partit
         return new PopResponse(true, queue, first.partition(), first.partitionId(), delivery.leaseId(), request.group(),
             delivery.messages(), delivery.claims().size(), marks,
             request.perPartition() > 0 ? Prefetch.of(delivery, pops.recordsSteps()) : null, () -> pops.release(request, delivery));
+    }
+
+    @Override
+    public IntStream popSizes() {
+        return IntStream.of(messages.size());
     }
 }

@@ -11,6 +11,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import java.util.stream.IntStream;
 
 /** Releases the messages of a pop if its response cannot be written. */
 @Provider
@@ -28,6 +29,9 @@ public class UndeliverablePops implements WriterInterceptor {
     public interface WithMessages {
         /** Releases the messages. */
         Runnable release();
+
+        /** The number of messages of each pop that it answers. */
+        IntStream popSizes();
     }
 
     @Override

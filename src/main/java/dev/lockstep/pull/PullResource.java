@@ -47,6 +47,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -136,6 +137,10 @@ public class PullResource {
     }
 
     public record Taken(List<PoppedMessage> messages, @JsonIgnore Runnable release) implements UndeliverablePops.WithMessages {
+        @Override
+        public IntStream popSizes() {
+            return IntStream.of(messages.size());
+        }
     }
 
     @POST

@@ -3,6 +3,7 @@ package dev.lockstep.transaction;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.lockstep.pop.UndeliverablePops.WithMessages;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -30,5 +31,10 @@ record StepBatchResponse(List<Entry> steps) implements WithMessages {
     @Override
     public Runnable release() {
         return () -> decided().forEach(step -> step.release().run());
+    }
+
+    @Override
+    public IntStream popSizes() {
+        return decided().flatMapToInt(StepResponse::popSizes);
     }
 }

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 
 /**
  * The response about a step (contract section A.9).
@@ -119,6 +120,11 @@ record StepResponse(UUID transactionId, boolean success, String reason, String e
     @Override
     public Runnable release() {
         return pop == null ? () -> { } : pop.release();
+    }
+
+    @Override
+    public IntStream popSizes() {
+        return pop == null ? IntStream.empty() : pop.popSizes();
     }
 
     private static UUID newId() {

@@ -42,6 +42,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.IntStream;
 
 /** POST /api/v1/transaction (contract section A). */
 @ApplicationScoped
@@ -74,6 +75,11 @@ public class TransactionResource {
         @Override
         public Runnable release() {
             return pop.release();
+        }
+
+        @Override
+        public IntStream popSizes() {
+            return pop.popSizes();
         }
     }
 

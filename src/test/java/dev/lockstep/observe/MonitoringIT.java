@@ -196,6 +196,28 @@ class MonitoringIT {
     }
 
     @Test
+    void popsInStepsAndTakesAreCountedToo() {
+        String queue = Broker.unique("riding");
+        broker.push(Stream.of("a", "b", "c").map(partition -> Broker.item(queue, partition, "t", 1)).toList());
+        String work = Broker.unique("taken");
+        broker.http().post("/api/v1/configure", Map.of("queue", work, "options", Map.of("ordered", false)));
+        broker.push(work, "Default", "t", 1);
+        Map<String, Object> step = Map.of("operations", List.of(Map.of("type", "push", "queue", Broker.unique("next"), "payload", 1)),
+            "pop", Map.of("queue", queue, "consumerGroup", "g", "subscriptionMode", "all", "batch", 1));
+        Scrape before = scrape();
+
+        broker.http().post("/api/v1/transaction", step);
+        JsonNode shared = broker.http().post("/api/v1/transaction/batch", Map.of("steps", Stream.of("1", "2")
+            .map(key -> Map.of("idempotencyKey", queue + key, "step", step)).toList())).json();
+        broker.http().post("/api/v1/pull/take", Map.of("queue", work, "partition", "Default", "offsets", List.of(0)));
+
+        int inBatch = shared.findValues("messages").stream().mapToInt(JsonNode::size).sum();
+        assertTrue(inBatch > 0, shared::toString);
+        assertMoved(before, 2 + inBatch, "lockstep_messages_popped_total");
+        assertMoved(before, 2 + inBatch, "lockstep_pops_total{result=\"filled\"}");
+    }
+
+    @Test
     void waitingPopsAreShownWhileTheyWait() {
         String queue = Broker.unique("waiting");
         CompletableFuture<Http.Response> pop = broker.popAsync(queue, "wait=true&timeout=60000");
