@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.WebElement;
 
@@ -62,6 +63,7 @@ interface BadDeployment {
     }
 
     @Test
+    @Tag("release")
     default void countsAllPagesAndCancelsThemAfterAStopAndAFailure() {
         Browser browser = browser();
         Broker broker = Broker.ofTestServer();

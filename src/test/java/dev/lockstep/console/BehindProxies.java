@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever a proxy does to its requests, the console works or says what to change. */
@@ -37,6 +38,7 @@ interface BehindProxies {
     }
 
     @Test
+    @Tag("release")
     default void showsItsDataAndNamesTheSettingIfAProxyChangesTheHost() throws IOException {
         String queue = Broker.unique("proxied");
         Broker.ofTestServer().push(queue, "p", "m", 1);

@@ -9,6 +9,7 @@ import dev.lockstep.testing.DeadLetterPile;
 import dev.lockstep.testing.TestQueue;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -93,6 +94,7 @@ interface ConfirmedActions {
     @ParameterizedTest
     @CsvSource({"Pause the queue…, pause, Pushes and acks", "Purge…, purge, before you confirm are deleted too",
         "Delete…, delete, before you confirm are deleted too"})
+    @Tag("release")
     default void countsTheMessagesOfEachGroup(String button, String picture, String later) {
         Browser browser = browser();
         TestQueue queue = openQueueOfGroup(1, 2);

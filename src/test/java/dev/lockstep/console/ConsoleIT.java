@@ -123,6 +123,7 @@ class ConsoleIT implements AfterAnOutage, BadDeployment, BehindProxies, Confirme
     }
 
     @Test
+    @Tag("release")
     void needsNoMouse() {
         browser.wide("light");
         browser.open("#/");
@@ -183,6 +184,7 @@ class ConsoleIT implements AfterAnOutage, BadDeployment, BehindProxies, Confirme
     }
 
     @Test
+    @Tag("release")
     void makesAWorkQueueAndShowsEachOpenMessage() {
         Broker broker = Broker.ofTestServer();
         String jobs = Broker.unique("jobs");
@@ -254,6 +256,7 @@ class ConsoleIT implements AfterAnOutage, BadDeployment, BehindProxies, Confirme
     }
 
     @Test
+    @Tag("release")
     void runsCommandsFromTheSearch() {
         Broker broker = Broker.ofTestServer();
         String commanded = Broker.unique("commanded");
@@ -420,6 +423,7 @@ class ConsoleIT implements AfterAnOutage, BadDeployment, BehindProxies, Confirme
     }
 
     @Test
+    @Tag("release")
     void createsRunsPausesAndDeletesASchedule() {
         Broker broker = Broker.ofTestServer();
         String schedule = Broker.unique("0");
@@ -477,6 +481,7 @@ class ConsoleIT implements AfterAnOutage, BadDeployment, BehindProxies, Confirme
     }
 
     @Test
+    @Tag("release")
     void replaysOneAndThenAllThatMatch() {
         Broker broker = Broker.ofTestServer();
         String failed = Broker.unique("failed");

@@ -49,6 +49,7 @@ interface CutLists {
     }
 
     @Test
+    @Tag("release")
     default void saysThatANodeHasMoreWaitingPops() {
         Broker broker = Broker.ofTestServer();
         String queue = Broker.unique("awaited-by-many");

@@ -8,6 +8,7 @@ import dev.lockstep.testing.DeadLetterPile;
 import dev.lockstep.testing.TestQueue;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
@@ -18,6 +19,7 @@ interface FindingFailedJobs {
     Browser browser();
 
     @Test
+    @Tag("release")
     default void findsCorrectsAndReplaysOneJobAmongThoseOfSeveralQueues() {
         List<TestQueue> queues = List.of(new TestQueue(), new TestQueue(), new TestQueue());
         String address = Broker.unique("<b>ada") + "@exmaple.com";

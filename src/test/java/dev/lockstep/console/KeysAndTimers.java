@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
@@ -174,6 +175,7 @@ interface KeysAndTimers {
     }
 
     @Test
+    @Tag("release")
     default void opensFiltersAndCancelsTheTimerThatTheSearchHasFound() {
         Browser browser = browser();
         String queue = Broker.unique("timed");
@@ -218,6 +220,7 @@ interface KeysAndTimers {
     }
 
     @Test
+    @Tag("release")
     default void theSearchRunsAgainForTheSameTextAndFindsADeadLetterByItsId() {
         Browser browser = browser();
         TestQueue queue = new TestQueue();

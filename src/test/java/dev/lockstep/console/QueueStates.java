@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -83,6 +84,7 @@ interface QueueStates {
     @ParameterizedTest
     @CsvSource({"all, 2 8 1 1 1, job-4 job-5 job-6 job-7 job-8 job-9 job-10 job-11, job-3, job-1, job-2",
         "north, 2 2 1 1 1, job-8 job-10, job-6, job-2, job-4"})
+    @Tag("release")
     default void showsAndChangesTheJobsOfEachState(String group, String counts, String waiting, String running, String retrying,
                                                    String dead) {
         String queue = workQueue();
@@ -114,6 +116,7 @@ interface QueueStates {
     }
 
     @Test
+    @Tag("release")
     default void cancelsAWaitingOrRetryingMessage() {
         TestJobs jobs = TestJobs.create(Broker.ofTestServer(), true).configure("dedupWindowSeconds", 0)
             .push("export-1", "export-2", "export-3").push(Map.of("delayMs", 3_600_000), "export-3");
@@ -182,6 +185,7 @@ interface QueueStates {
     }
 
     @Test
+    @Tag("release")
     default void pushesADelayedJobFindsItAndWarnsOfItsLoss() {
         String queue = Broker.unique("pushed");
         Http.ofTestServer().post("/api/v1/configure", Map.of("queue", queue, "options", Map.of("ordered", false)));

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The console shows what is stored, and changes only what it shows. */
@@ -201,6 +202,7 @@ interface TrueToTheData {
     }
 
     @Test
+    @Tag("release")
     default void warnsThatAnApplicationUndoesAChangeOfItsSchedule() {
         Http http = Http.ofTestServer();
         String name = Broker.unique("0");

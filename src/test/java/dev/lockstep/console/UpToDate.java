@@ -99,6 +99,7 @@ interface UpToDate {
 
     @ParameterizedTest
     @CsvSource({"Configure…, Save", "Turn retention on…, Turn retention on", "Push a message…, Push"})
+    @Tag("release")
     default void bringsNoDeletedQueueBack(String opens, String sends) {
         String path = "/api/v1/resources/queues/" + new TestQueue().name();
         browser().wide("light");
@@ -128,6 +129,7 @@ interface UpToDate {
     }
 
     @Test
+    @Tag("release")
     default void showsAnExactIntervalAndBringsNoDeletedScheduleBack() {
         Http http = Http.ofTestServer();
         String name = Broker.unique("00");
@@ -185,6 +187,7 @@ interface UpToDate {
 
     @ParameterizedTest
     @CsvSource({"a, b, false", "b, a, false", "a, b, true"})
+    @Tag("release")
     default void countsWhatWaitsForAnyGroup(String busy, String idle, boolean fails) {
         Http http = Http.ofTestServer();
         TestQueue queue = new TestQueue("ordered", false);

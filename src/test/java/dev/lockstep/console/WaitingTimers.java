@@ -42,6 +42,7 @@ interface WaitingTimers {
     }
 
     @Test
+    @Tag("release")
     default void showsWhatATimerWaitsFor() {
         TestQueue rows = new TestQueue();
         TestQueue reports = new TestQueue();

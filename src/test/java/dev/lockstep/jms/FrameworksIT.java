@@ -32,6 +32,7 @@ import org.apache.camel.component.jms.JmsComponent;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -101,6 +102,7 @@ class FrameworksIT extends MessagingCase {
     }
 
     @Test
+    @Tag("release")
     void camelsRouteStopsUnderTraffic() throws Exception {
         List<String> sent = fill(1000);
         CamelContext camel = camel(factory);
@@ -190,6 +192,7 @@ class FrameworksIT extends MessagingCase {
 
     @ParameterizedTest
     @ValueSource(strings = {"while it waits", "after its timeout", "before its ack"})
+    @Tag("release")
     void aReceiveBehindAPoolResumesAfterAnOutage(String failure) throws Exception {
         Gateway gateway = kept(new Gateway());
         Connection connection = started(pool(new LockstepConnectionFactory(gateway.client(Duration.ZERO))));

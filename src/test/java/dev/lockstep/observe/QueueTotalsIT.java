@@ -21,11 +21,13 @@ import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sums cover more queues than any list has, and a list that is cut says so. */
 @ArquillianTest
 @RunAsClient
+@Tag("release")
 class QueueTotalsIT {
     private final Broker broker = Broker.ofTestServer();
     private final TestDatabase database = TestDatabase.ofTestServer();

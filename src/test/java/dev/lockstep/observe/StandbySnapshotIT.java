@@ -10,9 +10,11 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a user without privileges sees on the primary of a long query on a standby. */
+@Tag("release")
 class StandbySnapshotIT {
     private final OldestSnapshotRepository snapshots = new OldestSnapshotRepository();
 

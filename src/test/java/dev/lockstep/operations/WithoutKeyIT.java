@@ -17,12 +17,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 /** A node without a key stores no plain text for an encrypted queue. It runs alone, because another node would do its waiting work. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("release")
 class WithoutKeyIT implements OperatedServer {
     private static final String MESSAGES = "select count(*) from lockstep.message m join lockstep.partition p on p.id = m.partition_id"
         + " join lockstep.queue q on q.id = p.queue_id where q.name = ?";

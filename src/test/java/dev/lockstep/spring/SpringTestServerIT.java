@@ -41,6 +41,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ClassUtils;
 
 /** An application that names no server: it gets one, or does without. */
+@Tag("release")
 class SpringTestServerIT extends OnSharedServer {
     private static final String ARCHIVE = "lockstep.archive";
     private static final String H2 = "jdbc:h2:mem:lockstep";

@@ -9,12 +9,14 @@ import java.sql.Connection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Kills the server at each phase of a transactional worker. Either everything is committed, or nothing is and the message is delivered
  * again. A message that is at work whenever the server dies becomes a dead letter.
  */
+@Tag("release")
 class KilledServerIT {
     private static final String WORK = "quiet-lists";
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Migrates released data beside sessions that lock the tables as jobs do. {@code RollingUpgradeBeforeRelease} has real handlers. */
 @NullMarked
+@Tag("release")
 class BusyMigrationIT {
     private static final Schema SCHEMA = new Schema("lockstep");
     private static final String CLAIM = "select from lockstep.cursor where false for update";

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The command {@code move-database}. Skipped if no PostgreSQL is installed. */
+@Tag("release")
 class MoveIT implements MoveCheckCases, MoveCopyCases, MoveSwitchCases {
     private static MovingServers servers;
 

@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Counts the rows that calls read: they must be few, however large the tables are and however old the oldest snapshot is. */
 @TestMethodOrder(OrderAnnotation.class)
+@Tag("release")
 class RowsReadIT implements WhatLiesAround, JobsAmongMany, BadDays, OvertakenJobs, UrgentJobs, ListsOfManyQueues {
     private static TestDatabase database;
     private static ServerProcess server;
