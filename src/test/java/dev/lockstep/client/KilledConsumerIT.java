@@ -19,12 +19,14 @@ import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Counts the finished jobs that come again after a consumer with the defaults and one thread is killed. */
 @ArquillianTest
 @RunAsClient
+@Tag("release")
 class KilledConsumerIT {
     /** Prints each job when it has finished. */
     public static final class Service {

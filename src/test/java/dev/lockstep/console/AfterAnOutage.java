@@ -71,6 +71,7 @@ interface AfterAnOutage {
     }
 
     @Test
+    @Tag("release")
     default void showsTheErrorsOfAReasonAndDeletesOneOfThem() {
         TestQueue queue = failedWith(INSERT + "violates foreign key constraint \"<b>customer\"", INSERT + "violates not-null constraint",
             INSERT + "violates check constraint\n  Detail: Failing row contains (1, Ada).",

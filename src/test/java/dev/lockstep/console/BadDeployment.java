@@ -207,6 +207,7 @@ interface BadDeployment {
     }
 
     @Test
+    @Tag("release")
     default void showsLongPayloadsInPartAndSaysWhichAreLeftOut() {
         String queue = Broker.unique("long");
         Broker.ofTestServer().push(queue, "<i>customer-" + "7".repeat(60), "a".repeat(90), Map.of("text", "word ".repeat(300)));

@@ -108,6 +108,7 @@ interface ConfirmedActions {
 
     @ParameterizedTest
     @CsvSource({"true, Release the lease…", "false, Release all leases…", "false, Retry all now…"})
+    @Tag("release")
     default void saysThatAnActionOnLeasesAlsoTakesLaterOnes(boolean isOrdered, String button) {
         TestQueue queue = new TestQueue("ordered", isOrdered);
         queue.pushAll(List.of(1, 2));

@@ -534,6 +534,7 @@ class ConsoleIT implements AfterAnOutage, BadDeployment, BehindProxies, Confirme
 
     /** The replay has the same transactionId, and the group has never settled the first message. */
     @Test
+    @Tag("release")
     void tellsAReplayFromTheMessageThatFailed() {
         Broker broker = Broker.ofTestServer();
         String replayed = Broker.unique("again");

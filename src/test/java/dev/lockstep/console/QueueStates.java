@@ -157,6 +157,7 @@ interface QueueStates {
     }
 
     @Test
+    @Tag("release")
     default void saysWhatAFilteredGroupDoesNotGet() {
         String queue = Broker.unique("regions");
         Broker.ofTestServer().push(IntStream.range(0, 9).mapToObj(n -> Map.<String, Object>of("queue", queue, "partition", "p",

@@ -229,6 +229,7 @@ interface TrueToTheData {
     }
 
     @Test
+    @Tag("release")
     default void namesTheWholeOwnerAndWarnsOfAnAbandonedScheduleThatIsRead() {
         Broker broker = Broker.ofTestServer();
         String name = Broker.unique("0");

@@ -31,6 +31,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
@@ -160,6 +161,7 @@ class SpringProgramsIT extends OnSharedServer {
     }
 
     @SpringTest
+    @Tag("release")
     void withJdbcOnARouterWithoutAutocommit() {
         check(1, false, pool -> {
             IsolationLevelDataSourceRouter router = new IsolationLevelDataSourceRouter();
@@ -177,6 +179,7 @@ class SpringProgramsIT extends OnSharedServer {
     }
 
     @SpringTest
+    @Tag("release")
     void withJpaOnLazyConnectionsWithoutAutocommit() {
         application.withJpa();
         check(3, false, LazyConnectionDataSourceProxy::new);

@@ -26,6 +26,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -133,6 +134,7 @@ class SpringStoppingIT extends OnSharedServer {
 
     /** {@code -Dstops=20} repeats it. */
     @SpringTest(BootVersion.THREE)
+    @Tag("release")
     void sigtermUnderLoadLeavesNoHalfJob() throws IOException, InterruptedException {
         database.execute("drop table if exists spring_export; create table spring_export (job int, half int)");
         queue.configure("ordered", false);
