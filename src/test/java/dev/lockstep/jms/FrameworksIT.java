@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.lockstep.client.Gateway;
 import dev.lockstep.jms.message.Failures;
+import dev.lockstep.spring.OnNewestSpring;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
@@ -34,6 +35,7 @@ import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.messaginghub.pooled.jms.JmsPoolConnectionFactory;
@@ -44,8 +46,14 @@ import org.springframework.jms.listener.DefaultMessageListenerContainer;
 /** Spring, Camel and pooled-jms, with their default settings. */
 @ArquillianTest
 @RunAsClient
-class FrameworksIT extends MessagingCase {
+@ExtendWith(OnNewestSpring.class)
+class FrameworksIT extends MessagingCase implements AutoCloseable {
     private final List<String> handled = new CopyOnWriteArrayList<>();
+
+    @Override
+    public void close() throws Exception {
+        closeAll();
+    }
 
     private DefaultMessageListenerContainer container(ConnectionFactory from) {
         DefaultMessageListenerContainer container = new DefaultMessageListenerContainer();

@@ -48,15 +48,23 @@ enum BootVersion {
 
     /** Runs a test method, on a new instance of its class as this Spring Boot sees it. */
     void run(Method test) throws Throwable {
+        run(loader(), test);
+    }
+
+    /** The arguments must be of the JDK's types. An instance that is {@link AutoCloseable} is closed afterwards. */
+    static void run(ClassLoader loader, Method test, Object... arguments) throws Throwable {
         ClassLoader before = Thread.currentThread().getContextClassLoader();
-        Thread.currentThread().setContextClassLoader(loader());
+        Thread.currentThread().setContextClassLoader(loader);
         try {
             Class<?> type = loader.loadClass(test.getDeclaringClass().getName());
             Constructor<?> constructor = type.getDeclaredConstructor();
-            Method method = type.getDeclaredMethod(test.getName());
+            Method method = type.getDeclaredMethod(test.getName(), test.getParameterTypes());
             constructor.setAccessible(true);
             method.setAccessible(true);
-            method.invoke(constructor.newInstance());
+            Object instance = constructor.newInstance();
+            try (AutoCloseable _ = instance instanceof AutoCloseable closeable ? closeable : null) {
+                method.invoke(instance, arguments);
+            }
         } catch (InvocationTargetException e) {
             throw e.getCause();
         } finally {
@@ -137,17 +145,23 @@ enum BootVersion {
 
     private synchronized ClassLoader loader() throws Exception {
         if (loader == null) {
-            Set<URL> path = new LinkedHashSet<>(lockstep());
-            for (String jar : resolve(name()).split(File.pathSeparator)) {
-                path.add(Path.of(jar).toUri().toURL());
-            }
-            loader = new Loader(title, path.toArray(URL[]::new));
-            // DriverManager looks for drivers only once
-            Class.forName("org.postgresql.Driver", true, loader);
-            Class.forName("org.h2.Driver", true, loader);
-            loader.loadClass(Awaitility.class.getName()).getMethod("setDefaultTimeout", Duration.class).invoke(null, Duration.ofMinutes(1));
+            loader = newLoader(List.of());
         }
         return loader;
+    }
+
+    /** A loader that has these jars behind the libraries of this Spring Boot. */
+    ClassLoader newLoader(List<String> further) throws Exception {
+        Set<URL> path = new LinkedHashSet<>(lockstep());
+        for (String jar : Stream.concat(Stream.of(resolve(name()).split(File.pathSeparator)), further.stream()).toList()) {
+            path.add(Path.of(jar).toUri().toURL());
+        }
+        ClassLoader made = new Loader(title, path.toArray(URL[]::new));
+        // DriverManager looks for drivers only once
+        Class.forName("org.postgresql.Driver", true, made);
+        Class.forName("org.h2.Driver", true, made);
+        made.loadClass(Awaitility.class.getName()).getMethod("setDefaultTimeout", Duration.class).invoke(null, Duration.ofMinutes(1));
+        return made;
     }
 
     /** The tests, the libraries, and the folders with their resources. */
