@@ -32,8 +32,10 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <flatten.skip>true</flatten.skip>
-    <!-- the last line for Spring 6 -->
-    <version.camel>4.18.2</version.camel>
+    <!-- it runs on Spring 7: see OnNewestSpring -->
+    <version.camel>4.22.3</version.camel>
+    <!-- the PostgreSQL that the tests start themselves; the archive and the test server keep theirs -->
+    <test.postgres>${version.postgres-binaries}</test.postgres>
   </properties>
 
   <dependencyManagement>
@@ -52,6 +54,7 @@
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-platform</artifactId><type>pom</type><scope>test</scope></dependency>
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-application</artifactId><classifier>classes</classifier><scope>test</scope></dependency>
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-launcher</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.zonky.test.postgres</groupId><artifactId>${postgres.binaries}</artifactId><version>${test.postgres}</version><scope>test</scope></dependency>
     <dependency><groupId>dev.lockstep</groupId><artifactId>lockstep-jms</artifactId><scope>test</scope></dependency>
     <!-- for `mvn test`, which runs the classes of lockstep-jms instead of its jar -->
     <dependency><groupId>org.apache.artemis</groupId><artifactId>artemis-selector</artifactId><scope>test</scope></dependency>
@@ -120,10 +123,14 @@
       <groupId>com.deque.html.axe-core</groupId><artifactId>selenium</artifactId><version>4.14.1</version><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
-    <!-- without the JAXB and the SLF4J of Camel, which would replace those that the libraries above need -->
+    <!-- without the JAXB, the SLF4J and the Spring of Camel, which would replace those that the libraries above need -->
     <dependency>
       <groupId>org.apache.camel</groupId><artifactId>camel-jms</artifactId><version>${version.camel}</version><scope>test</scope>
-      <exclusions><exclusion><groupId>jakarta.xml.bind</groupId><artifactId>*</artifactId></exclusion><exclusion><groupId>org.slf4j</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      <exclusions>
+        <exclusion><groupId>jakarta.xml.bind</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>org.slf4j</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>org.springframework</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.apache.camel</groupId><artifactId>camel-core-engine</artifactId><version>${version.camel}</version><scope>test</scope>
@@ -289,6 +296,7 @@
       <properties>
         <test.tier>full</test.tier>
         <test.includes>**/*IT.java</test.includes>
+        <test.unit.phase>none</test.unit.phase>
         <test.repeats>true</test.repeats>
         <test.deadlines.phase>integration-test</test.deadlines.phase>
         <failsafe.printSummary>true</failsafe.printSummary>
@@ -302,6 +310,7 @@
         <test.includes>**/*IT.java</test.includes>
         <test.includes.more>**/*BeforeRelease.java</test.includes.more>
         <test.tags>release</test.tags>
+        <test.unit.phase>none</test.unit.phase>
         <test.excluded/>
         <test.repeats>true</test.repeats>
         <test.deadlines.phase>integration-test</test.deadlines.phase>
