@@ -15,8 +15,13 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs the consumers of this build and of the baseline by turns: {@code mvn -Pbench verify -Dit.test=ConsumersBenchmark}.
- * {@code bench.scenarios} selects among the names of {@link Work}.
+ * Runs the steps and consumers of this build and of another checkout by turns, after {@code mvn package} there.
+ * {@code bench.scenarios} selects among the names of {@link Work}, and the table goes to {@code target/bench/baseline.md}.
+ *
+ * <pre>
+ * JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1 mvn -Pbench verify -Dit.test=ConsumersBenchmark#defaults -Dbench.baseline=../other-checkout \
+ *   -Dbench.slices=5 -Dbench.slice-ms=2000 -Dbench.warm-up-ms=4000 -Dbench.warm-up-reserve-ms=30000
+ * </pre>
  */
 @NullMarked
 class ConsumersBenchmark {

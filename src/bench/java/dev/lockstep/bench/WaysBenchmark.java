@@ -24,7 +24,15 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
-/** Times every way to send and to consume with its defaults, by turns: {@code mvn -Pbench verify -Dit.test=WaysBenchmark}. */
+/**
+ * Times every way to send and to consume with its defaults, by turns. A sender commits each message separately, and a consumer runs empty
+ * jobs. {@code target/bench/ways.md} has each way's rate, and the factor by which the fastest way of the same kind is ahead.
+ *
+ * <pre>
+ * JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1 mvn -Pbench verify -Dit.test=WaysBenchmark \
+ *   -Dbench.slices=2 -Dbench.slice-ms=400 -Dbench.warm-up-ms=1000 -Dbench.warm-up-reserve-ms=240000
+ * </pre>
+ */
 @NullMarked
 class WaysBenchmark {
     /** Many threads come first: one makes so few calls that the compilers look quiet while its code is still cold. */
