@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 
 /** Prepares embedded PostgreSQL servers. Unpacking the programs is most of a start, so the servers of a build share one copy. */
 public final class TestPostgres {
-    private static final Path PROGRAMS = Path.of(System.getProperty("test.war")).resolveSibling("postgres-programs");
+    private static final Path PROGRAMS =
+        Path.of(System.getProperty("test.war")).resolveSibling("postgres-programs-" + System.getProperty("test.postgres"));
 
     private TestPostgres() {}
 
@@ -37,7 +38,7 @@ public final class TestPostgres {
 
     /** Keeps the programs of a server that has started, if it is the first of all forks. */
     static void sharePrograms(LocalPostgres started) {
-        Path part = PROGRAMS.resolveSibling("postgres-programs.part");
+        Path part = PROGRAMS.resolveSibling(PROGRAMS.getFileName() + ".part");
         if (!Files.exists(PROGRAMS) && part.toFile().mkdir() && !Files.exists(PROGRAMS)) {
             link(started.programs(), part);
             try {
