@@ -125,7 +125,7 @@ final class Subscription {
     }
 
     long errors() {
-        return counted("apply_error_count + sync_error_count");
+        return counted("apply_error_count + " + (fresh.majorVersion() < 19 ? "sync_error_count" : "sync_table_error_count"));
     }
 
     /**
