@@ -231,7 +231,7 @@
           <systemPropertyVariables>
             <test.tier>${test.tier}</test.tier>
             <test.repeats>${test.repeats}</test.repeats>
-            <test.postgres>${test.postgres}</test.postgres>
+            <test.postgres.version>${test.postgres}</test.postgres.version>
             <test.includes>${test.includes}</test.includes>
             <test.server.home>${server.directory}</test.server.home>
             <test.wildfly.home>${output.directory}/wildfly-${version.wildfly}</test.wildfly.home>

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** Prepares embedded PostgreSQL servers. Unpacking the programs is most of a start, so the servers of a build share one copy. */
 public final class TestPostgres {
     private static final Path PROGRAMS =
-        Path.of(System.getProperty("test.war")).resolveSibling("postgres-programs-" + System.getProperty("test.postgres"));
+        Path.of(System.getProperty("test.war")).resolveSibling("postgres-programs-" + System.getProperty("test.postgres.version"));
 
     private TestPostgres() {}
 
