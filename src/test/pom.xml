@@ -18,7 +18,7 @@
     <test.includes>dev/lockstep/quick/*Suite.java</test.includes>
     <!-- the tags of the tests that run and of those that are left out, and a further pattern of classes -->
     <test.tags/>
-    <test.excluded>release</test.excluded>
+    <test.excluded>release &amp; !sample</test.excluded>
     <test.includes.more>${test.includes}</test.includes.more>
     <test.repeats>false</test.repeats>
     <test.directory>${output.directory}/it-${surefire.forkNumber}</test.directory>

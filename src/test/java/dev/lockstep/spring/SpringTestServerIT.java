@@ -76,6 +76,7 @@ class SpringTestServerIT extends OnSharedServer {
     private final Application application = Application.unconfigured().with("queue", "mails");
 
     @SpringTest
+    @Tag("sample")
     void withoutLockstepPushesAreRecorded() {
         application.with("lockstep.enabled", "off");
         withArchive("none is needed", () -> {
@@ -183,6 +184,7 @@ class SpringTestServerIT extends OnSharedServer {
 
     /** The shop does this with Spring Boot 4. */
     @SpringTest(BootVersion.THREE)
+    @Tag("sample")
     void anApplicationGetsAServerAndItsDatabase() {
         application.using("SqlInitialization").with("spring.sql.init.schema-locations", "classpath:spring/flyway/V1__customers.sql")
             .with("spring.datasource.username", "of production")

@@ -140,6 +140,7 @@ class MoveIT implements MoveCheckCases, MoveCopyCases, MoveSwitchCases {
     }
 
     @Test
+    @Tag("sample")
     void guardsBothDatabasesUntilItIsCancelled() {
         Pair pair = servers.small("cancelled");
         pair.move(0, line -> {

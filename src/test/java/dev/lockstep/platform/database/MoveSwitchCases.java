@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Part of {@link MoveIT}: the new database opens only as an exact copy, and then takes everybody's writes. */
@@ -23,6 +24,7 @@ interface MoveSwitchCases {
     MovingServers servers();
 
     @Test
+    @Tag("sample")
     default void opensTheOldDatabaseAgainIfPartitionsOrCursorsDiffer() {
         Pair pair = servers().small("differing");
         pair.from.execute("""
@@ -73,6 +75,7 @@ interface MoveSwitchCases {
     }
 
     @Test
+    @Tag("sample")
     default void leavesNoPooledSessionReadOnly() throws IOException {
         Pair pair = servers().small("pooled");
         pair.move(0, "--copy");

@@ -144,6 +144,7 @@ class RowsReadIT implements WhatLiesAround, JobsAmongMany, BadDays, OvertakenJob
     /** Connections keep their plans, so plans that were made for small tables must also be good for large ones. */
     @Test
     @Order(2)
+    @Tag("sample")
     void readsOnlyTheQueuesAndMessagesOfEachCall() {
         int rounds = 40;
         // a call that read all queues would read 200,000 rows in this test
