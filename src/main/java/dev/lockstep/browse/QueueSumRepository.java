@@ -23,17 +23,20 @@ public class QueueSumRepository extends PipelineRepository {
         select t.queue_id, t.partitions, t.total, coalesce(s.unsettled, t.unread), s.leased
         from %s t left join slowest s on s.queue_id = t.queue_id""".formatted(QueueBrowseRepository.PARTITION_SUMS);
 
+    /**
+     * Each row of the sums has its queue. The joins are full ones only because those cannot be nested loops, which PostgreSQL chooses for a
+     * label or tenant that its statistics do not know yet, however many queues it has.
+     */
     private static final String SUMS = """
 
         select ${columns}, count(*) as queues, coalesce(sum(t.partitions), 0)::bigint as partitions,
             coalesce(sum(t.total), 0)::bigint as total, coalesce(sum(t.unsettled), 0)::bigint as unsettled,
             coalesce(sum(t.leased), 0)::bigint as leased, coalesce(sum(d.dead_letters), 0)::bigint as dead_letters
-        from lockstep.queue q
-        left join (select queue_id, partitions, stored as total, unsettled, 0 as leased from plain_queue
+        from (select q.id, q.name, q.namespace, q.task from lockstep.queue q where q.tenant = ?${conditions}) q
+        full join (select queue_id, partitions, stored as total, unsettled, 0 as leased from plain_queue
                    union all (${ofIntricate})) t on t.queue_id = q.id
-        left join (select queue_id, count(*) as dead_letters from lockstep.dead_letter
+        full join (select queue_id, count(*) as dead_letters from lockstep.dead_letter
                    where queue_id in (select queue_id from wanted_queue) group by queue_id) d on d.queue_id = q.id
-        where q.tenant = ?${conditions}
         ${grouping}""";
 
     private static final String LABELS =

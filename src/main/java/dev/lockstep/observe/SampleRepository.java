@@ -31,15 +31,18 @@ import java.util.UUID;
  */
 @ApplicationScoped
 public class SampleRepository extends PipelineRepository {
-    /** The counters of the queues that a caller has asked for, exactly as they are now. */
+    /**
+     * The counters of the queues that a caller has asked for, exactly as they are now. The joins are full ones only because those cannot be
+     * nested loops, which PostgreSQL chooses for a label or tenant that its statistics do not know yet.
+     */
     private static final String LIVE = """
-        select a.id as queue_id, coalesce(p.pushed, 0) as pushed, coalesce(c.consumed, 0) as consumed, coalesce(p.removed, 0) as removed
+        select a.*, clock_timestamp(), coalesce(p.pushed, 0), coalesce(c.consumed, 0), coalesce(p.removed, 0)
         from asked a
-        left join (
+        full join (
             select queue_id, sum(next_offset)::bigint as pushed, sum(next_offset - %2$s)::bigint as removed
             from lockstep.partition v where queue_id in (select id from asked)
             group by queue_id) p on p.queue_id = a.id
-        left join (
+        full join (
             select p.queue_id, sum(%1$s)::bigint as consumed
             from lockstep.partition p join lockstep.cursor c on c.partition_id = p.id
             where p.queue_id in (select id from asked)
@@ -103,10 +106,10 @@ public class SampleRepository extends PipelineRepository {
         with asked as materialized (
             select q.id, q.name, q.namespace, q.task, q.created_at from lockstep.queue q where q.tenant = ?%s
         ), point as (
-            select s.queue_id, s.sampled_at, s.pushed, s.consumed, s.removed
+            select a.*, s.sampled_at, s.pushed, s.consumed, s.removed
             from asked a join lockstep.queue_sample s on s.queue_id = a.id and s.sampled_at > ? and s.sampled_at <= ?
             union all
-            select a.id, b.sampled_at, b.pushed, b.consumed, b.removed
+            select a.*, b.sampled_at, b.pushed, b.consumed, b.removed
             from asked a
             cross join lateral (
                 select s.sampled_at, s.pushed, s.consumed, s.removed from lockstep.queue_sample s
@@ -114,22 +117,20 @@ public class SampleRepository extends PipelineRepository {
                 order by s.sampled_at desc
                 limit 1) b
             union all
-            select n.queue_id, clock_timestamp(), n.pushed, n.consumed, n.removed
-            from (""" + LIVE.formatted(SharedCursors.settledCount("c"), StoredMessages.count("v")) + """
-                ) n
+            """ + LIVE.formatted(SharedCursors.settledCount("c"), StoredMessages.count("v")) + """
+
             where clock_timestamp() <= ?::timestamptz + interval '1 minute'
         ), step as (
-            select a.name, a.namespace, a.task, p.sampled_at,
+            select p.name, p.namespace, p.task, p.sampled_at,
                    greatest(p.pushed - coalesce(lag(p.pushed) over w, b.pushed), 0) as pushed,
                    greatest(p.consumed - coalesce(lag(p.consumed) over w, b.consumed), 0) as consumed,
                    greatest(p.removed - coalesce(lag(p.removed) over w, b.removed), 0) as removed
             from point p
-            join asked a on a.id = p.queue_id
             cross join lateral (
-                select case when a.created_at > ? then 0 else p.pushed end as pushed,
-                       case when a.created_at > ? then 0 else p.consumed end as consumed,
-                       case when a.created_at > ? then 0 else p.removed end as removed) b
-            window w as (partition by p.queue_id order by p.sampled_at)
+                select case when p.created_at > ? then 0 else p.pushed end as pushed,
+                       case when p.created_at > ? then 0 else p.consumed end as consumed,
+                       case when p.created_at > ? then 0 else p.removed end as removed) b
+            window w as (partition by p.id order by p.sampled_at)
         )
         """;
 

@@ -98,6 +98,30 @@ class QueueTotalsIT {
         }
     }
 
+    /** PostgreSQL expects one such queue. If it compared each with all others, the statements would reach their deadline. */
+    @Test
+    void sumsUpALabelThatTheStatisticsDoNotKnow() {
+        broker.http().post("/api/v1/configure", Map.of("queue", label));
+        String queues = "select id from lockstep.queue where namespace = '" + label + "'";
+        try {
+            database.execute("""
+                with q as (
+                    insert into lockstep.queue (tenant, name, namespace, task)
+                    select tenant, name || n, name, name || n from lockstep.queue, generate_series(1, 30000) n where name = ? returning id)
+                insert into lockstep.partition (queue_id, name, last_created_at) select id, 'p', now() from q""", label);
+            database.execute("analyze lockstep.queue, lockstep.partition");
+            database.execute("update lockstep.queue set task = namespace where namespace = ?", label);
+
+            assertEquals(List.of(30_000L), numbers(ownRow("analytics/workload?groupBy=task&task=" + label, "key"), "queues"));
+            Stream.of("status", "status/analytics", "analytics/retention", "analytics/queue-ops")
+                .forEach(route -> get(route + "?task=" + label));
+        } finally {
+            database.execute("delete from lockstep.partition where queue_id in (" + queues + ")");
+            database.execute("delete from lockstep.queue where namespace = ?", label);
+            broker.http().delete("/api/v1/resources/queues/" + label);
+        }
+    }
+
     @Test
     void saysThatAListOfGroupsOrPartitionsIsCut() {
         List<String> queues = IntStream.range(0, 10).mapToObj(i -> label + i).toList();
