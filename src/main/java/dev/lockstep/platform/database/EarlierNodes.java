@@ -28,9 +28,11 @@ final class EarlierNodes {
         select concat_ws(', ', 'pid ' || a.pid, 'user ' || to_json(a.usename), 'from ' || host(a.client_addr)) from pg_stat_activity a
         where a.datname = current_database() and a.pid <> pg_backend_pid() and
         """;
-    /** PostgreSQL hides the start of another role's session. A cell without queues is one that other new nodes are still creating. */
+    /** A cell without queues is one that other new nodes are still creating. Citus cannot ask this in a query of the sessions. */
+    private static final String HAS_QUEUES = "select from lockstep.queue limit 1";
+    /** PostgreSQL hides the start of another role's session. */
     private static final String OLDER_THAN_THIS_SERVER = SESSIONS + """
-        a.application_name = 'lockstep' and exists (select from lockstep.queue)
+        a.application_name = 'lockstep'
         and (a.backend_start is null or a.backend_start < clock_timestamp() - ? * interval '1 millisecond')""";
     /**
      * Leaves out another node's scripts, which write to the table, and applications that call a SQL function: their query names no table,
@@ -53,8 +55,10 @@ final class EarlierNodes {
     /** @throws IllegalStateException if one may be running */
     void requireStopped(MigrationSession session) {
         if (session.finds(schema.sql(HAS_TABLES)) && session.finds(schema.sql(ARE_POSSIBLE))) {
-            Duration uptime = Duration.ofNanos(System.nanoTime() - serverStartNanos);
-            requireNone(session.texts(schema.sql(OLDER_THAN_THIS_SERVER), uptime.toMillis()));
+            if (session.finds(schema.sql(HAS_QUEUES))) {
+                Duration uptime = Duration.ofNanos(System.nanoTime() - serverStartNanos);
+                requireNone(session.texts(OLDER_THAN_THIS_SERVER, uptime.toMillis()));
+            }
             requireNobodyReadsTheSwitches(session);
             session.execute(schema.sql(FINISH_UPGRADE));
         }
