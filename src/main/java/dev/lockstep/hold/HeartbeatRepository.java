@@ -4,6 +4,7 @@ import dev.lockstep.cursor.CursorKey;
 import dev.lockstep.cursor.LeaseId;
 import dev.lockstep.platform.database.Columns;
 import dev.lockstep.platform.database.Newest;
+import dev.lockstep.platform.database.Pipeline;
 import dev.lockstep.platform.database.PipelineRepository;
 import dev.lockstep.platform.database.Sql;
 import dev.lockstep.platform.database.SqlArray;
@@ -69,9 +70,15 @@ public class HeartbeatRepository extends PipelineRepository {
     record Orphan(String holder, CursorKey cursor, UUID token, boolean isOpen, PartitionsReady freed) {
     }
 
-    /** @param leaseSeconds of each holder */
+    /**
+     * Without a kept plan, because Citus has none for this, and a node goes on recording until it notices that its cell is distributed.
+     *
+     * @param leaseSeconds of each holder
+     */
     void record(String node, Map<String, Long> leaseSeconds) {
-        change(RECORD, node, SqlArray.texts(leaseSeconds.keySet()), SqlArray.bigints(leaseSeconds.values()));
+        Pipeline pipeline = Pipeline.ofSearches();
+        pipeline.update(RECORD, node, SqlArray.texts(leaseSeconds.keySet()), SqlArray.bigints(leaseSeconds.values()));
+        run(pipeline);
     }
 
     /** The silent applications that this node was the last to hear, and the silent nodes that are not known to live. */
