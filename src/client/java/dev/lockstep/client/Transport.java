@@ -52,6 +52,7 @@ final class Transport {
         private final long start = System.nanoTime();
         private final long timeout;
         private volatile @Nullable HttpClient client;
+        private volatile boolean hasHeaders;
         private boolean isOver;
 
         Call(long timeout) {
@@ -139,7 +140,10 @@ final class Transport {
                 HttpClient known = current;
                 HttpClient client = known == null || known.isTerminated() ? replace(known) : known;
                 call.client = client;
-                HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
+                HttpResponse<String> response = client.send(request, headers -> {
+                    call.hasHeaders = true;
+                    return HttpResponse.BodyHandlers.ofString().apply(headers);
+                });
                 if (response.statusCode() < 300) {
                     hasSucceeded = true;
                 }
@@ -155,7 +159,8 @@ final class Transport {
             }
             HttpClient broken = Objects.requireNonNull(call.client);
             replace(broken);
-            throw wasAborted && !broken.isTerminated() ? new IOException(INCOMPLETE, e) : new BrokenClientException(e);
+            // a working client times out by itself, except in a body. A broken one may not know that it has terminated
+            throw wasAborted && call.hasHeaders && !broken.isTerminated() ? new IOException(INCOMPLETE, e) : new BrokenClientException(e);
         }
     }
 
